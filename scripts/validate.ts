@@ -26,12 +26,12 @@ import {
   countMisses,
   countRows,
   describeSample,
-  Results,
+  PublishedResults,
   RESULTS_VERSION,
   type ReproductionResult,
   type ResultTable,
 } from '../src/simulation/measurement/published/results.ts';
-import type { Table } from '../src/simulation/measurement/published/table.ts';
+import type { PublishedTable } from '../src/simulation/measurement/published/table.ts';
 import { tables } from '../src/simulation/measurement/published/tables/all.ts';
 import { inProject } from './lib/project.ts';
 import { writeCompactly } from './validate/json.ts';
@@ -46,9 +46,9 @@ const { values: flags, positionals } = parseArgs({
   options: { quick: { type: 'boolean', default: false }, date: { type: 'string' }, solutions: { type: 'boolean' } },
 });
 
-function chosenTables(sections: readonly string[]): readonly Table[] {
+function chosenTables(sections: readonly string[]): readonly PublishedTable[] {
   if (sections.length === 0) return tables;
-  const isOf = ({ section, model }: Table, name: string): boolean =>
+  const isOf = ({ section, model }: PublishedTable, name: string): boolean =>
     section === name || section.startsWith(`${name}.`) || model === name;
   const unknown = sections.find((name) => !tables.some((table) => isOf(table, name)));
   if (unknown !== undefined)
@@ -62,7 +62,7 @@ function chosenTables(sections: readonly string[]): readonly Table[] {
  * The reproductions that the rows of the tables need. For all tables, every reproduction runs, because some only
  * produce a distribution.
  */
-function reproductionsFor(chosen: readonly Table[]): typeof reproductions {
+function reproductionsFor(chosen: readonly PublishedTable[]): typeof reproductions {
   if (chosen.length === tables.length) return reproductions;
   const needed = new Set(chosen.flatMap(({ rows }) => rows.map(({ reproduction }) => reproduction)));
   return reproductions.filter(({ id }) => needed.has(id));
@@ -100,8 +100,8 @@ function printAligned(lines: readonly (readonly string[])[]): void {
 
 /** Replaces the stored results of the measured sections, and keeps the others. */
 async function write(compared: readonly ResultTable[], measured: readonly ReproductionResult[]): Promise<void> {
-  const stored = v.parse(Results, JSON.parse(await readFile(resultsFile, 'utf8')));
-  const results: Results = {
+  const stored = v.parse(PublishedResults, JSON.parse(await readFile(resultsFile, 'utf8')));
+  const results: PublishedResults = {
     version: RESULTS_VERSION,
     extension: await extensionVersion(),
     tables: tables.flatMap(({ title }) => [...compared, ...stored.tables].find((table) => table.title === title) ?? []),

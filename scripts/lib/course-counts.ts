@@ -7,7 +7,7 @@ import { designScenarios } from '../../src/course/practice/interview.ts';
 import { checkOwn } from '../../src/simulation/catalog/check-own.ts';
 import { simulations } from '../../src/simulation/catalog/registry.ts';
 import { countEmergent } from '../../src/simulation/measurement/published/basis.ts';
-import type { Results } from '../../src/simulation/measurement/published/results.ts';
+import type { PublishedResults } from '../../src/simulation/measurement/published/results.ts';
 import { inProject } from './project.ts';
 
 export const PAGES_WITH_COUNTS = ['README.md', 'MARKETPLACE.md', 'docs/reference/accuracy.md'];
@@ -24,7 +24,7 @@ export async function countCourse(): Promise<Counts> {
   const spoken = questions.filter(isInterviewQuestion).length;
   const scenarios = designScenarios(topics).length;
   const results = readFileSync(inProject('src/simulation/measurement/published/results.json'), 'utf8');
-  const emergent = countEmergent((JSON.parse(results) as Results).tables);
+  const emergent = countEmergent((JSON.parse(results) as PublishedResults).tables);
   return {
     topics: topics.length,
     scenes: topics.flatMap(({ examples }) => examples).length,

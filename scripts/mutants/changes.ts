@@ -5,7 +5,8 @@ import path from 'node:path';
 import { parse } from '@babel/parser';
 import type { Node } from '@babel/types';
 import { createPatch } from 'diff';
-import { applyEdits, type Edit } from '../../src/authoring/check/gaps/change.ts';
+import type { TextEdit } from '../../src/shared/util/text-positions.ts';
+import { applyEdits } from '../../src/authoring/check/gaps/change.ts';
 import * as conditions from '../../src/authoring/check/gaps/kinds/conditions.ts';
 import { dropStatement, swapStatements } from '../../src/authoring/check/gaps/kinds/statements.ts';
 import {
@@ -16,7 +17,7 @@ import {
   takeTheOpposite,
 } from '../../src/authoring/check/gaps/kinds/values.ts';
 import { confuseNeighbors } from '../../src/authoring/check/gaps/kinds/variables.ts';
-import { endOf, isFunction, Source, startOf } from '../../src/authoring/check/gaps/syntax.ts';
+import { endOf, isFunction, ParsedSource, startOf } from '../../src/authoring/check/gaps/syntax.ts';
 import { inProject, root } from '../lib/project.ts';
 
 const KINDS = [
@@ -35,7 +36,7 @@ export interface Change {
   readonly file: string;
   /** The whole file without the change. */
   readonly original: string;
-  readonly edits: readonly Edit[];
+  readonly edits: readonly TextEdit[];
   /** Whether the change is outside of all functions, so that it runs only once, when its module is loaded. */
   readonly isStatic: boolean;
 }
@@ -61,15 +62,15 @@ export function filesIn(place: string): readonly string[] {
 export function generateChanges(file: string): readonly Change[] {
   const original = readFileSync(inProject(file), 'utf8');
   const plugins = file.endsWith('.tsx') ? (['typescript', 'jsx'] as const) : (['typescript'] as const);
-  const source = new Source(original, parse(original, { sourceType: 'module', plugins: [...plugins] }).program);
+  const source = new ParsedSource(original, parse(original, { sourceType: 'module', plugins: [...plugins] }).program);
   const functions = source.spots.map(({ node }) => node).filter(isFunction);
-  const isInFunction = ({ start, end }: Edit): boolean =>
+  const isInFunction = ({ start, end }: TextEdit): boolean =>
     functions.some((node) => startOf(node) < start && end <= endOf(node));
   const drafts = source.spots.flatMap((spot) => KINDS.flatMap((kind) => kind(spot, source)));
   const declarations = new Map(
     source.spots.flatMap(({ node }) => (node.type.endsWith('Declaration') ? [[startOf(node), node]] : [])),
   );
-  const isVoid = (edits: readonly Edit[]): boolean => {
+  const isVoid = (edits: readonly TextEdit[]): boolean => {
     const swapped = edits.length === 2 ? edits.flatMap(({ start }) => declarations.get(start) ?? []) : [];
     return (
       edits.every(({ start, end, text }) => original.slice(start, end) === text) ||

@@ -3,7 +3,7 @@ import { availableParallelism } from 'node:os';
 import { checkDesign, collectDesigns } from '../../src/authoring/check/designs.ts';
 import { checkFlows } from '../../src/authoring/check/flows.ts';
 import { readDesignSources, type QuestionSource } from '../../src/authoring/check/question-sources.ts';
-import type { Report } from '../../src/authoring/check/report.ts';
+import type { ReportProblem } from '../../src/authoring/check/report.ts';
 import { LARGEST_FILE } from '../../src/course/grader/exercise-files.ts';
 import { forEachInParallel } from '../../src/course/grader/parallel.ts';
 import { readText, type PackFiles } from '../../src/course/pack/files/files.ts';
@@ -56,7 +56,7 @@ export async function validateSolutions(
 
 async function problemsOf(scenario: QuestionSource, pool: DesignPool): Promise<readonly string[]> {
   const problems: string[] = [];
-  const report: Report = (file, { line }, message) => void problems.push(`${file}:${line} ${message}`);
+  const report: ReportProblem = (file, { line }, message) => void problems.push(`${file}:${line} ${message}`);
   checkFlows(scenario, report);
   for (const design of collectDesigns(scenario, report)) await checkDesign(design, pool, report);
   return problems;

@@ -4,12 +4,12 @@ import { createLauncher } from '../../src/programs/runtime/launch.ts';
 import { realClock } from '../../src/programs/runtime/real-clock.ts';
 import { runProgram } from '../../src/programs/maelstrom/run.ts';
 import { WORKLOADS } from '../../src/programs/maelstrom/workloads/workloads.ts';
-import type { WorkloadName } from '../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
+import type { MaelstromWorkloadName } from '../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
 import { inProject } from '../../scripts/lib/project.ts';
 import { scheduleOf } from '../engine/sim/script.ts';
 import { ORDER } from '../programs/maelstrom/virtual.ts';
 
-const PROGRAMS: readonly `${WorkloadName}.${string}`[] = [
+const PROGRAMS: readonly `${MaelstromWorkloadName}.${string}`[] = [
   'echo.py',
   'unique-ids.mjs',
   'broadcast.py',
@@ -27,7 +27,7 @@ describe('programs written for Maelstrom', function () {
   for (const program of PROGRAMS)
     for (const [variant, verdict] of Object.entries({ right: 'holds', wrong: 'violated' }))
       it(`${program}: the ${variant} one ${verdict === 'holds' ? 'passes' : 'fails'}`, async () => {
-        const workload = program.split('.')[0] as WorkloadName;
+        const workload = program.split('.')[0] as MaelstromWorkloadName;
         const schedule = workload === 'broadcast' ? scheduleOf('1000000 partition 0 1+2, 2000000 heal') : [];
         const order = { ...ORDER, workload: WORKLOADS[workload], time: 3 * SECOND, recovery: 3 * SECOND, schedule };
         const launch = createLauncher([`./${program}`, variant], inProject('test/fixtures/maelstrom'));

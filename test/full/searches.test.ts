@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
-import type { Coverage } from '../../src/engine/check/search/breadth-first.ts';
+import type { SearchCoverage } from '../../src/engine/check/search/breadth-first.ts';
 import { recordCampaign } from '../harness/campaign.ts';
 import { protocols, type Searches } from './protocols.ts';
 
@@ -58,7 +58,11 @@ describe('a large search', function () {
   it(`of a million worlds needs less than ${MAX_MEGABYTES} MB, and reports what it has covered`, async () => {
     const script = fileURLToPath(new URL('../engine/check/search/measure-memory.ts', import.meta.url));
     const { stdout } = await promisify(execFile)(process.execPath, [script, String(STATES)]);
-    const { kind, coverage, megabytes } = JSON.parse(stdout) as { kind: string; coverage: Coverage; megabytes: number };
+    const { kind, coverage, megabytes } = JSON.parse(stdout) as {
+      kind: string;
+      coverage: SearchCoverage;
+      megabytes: number;
+    };
     recordCampaign({
       campaign: `Search: memory of a search of Raft, below ${MAX_MEGABYTES} MB`,
       count: coverage.states,

@@ -1,7 +1,7 @@
 /** The simulators of the built-in pack, without loading the rest of it. */
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import type { Script } from '../../src/simulation/playground/variants.ts';
+import type { PlayerScript } from '../../src/simulation/playground/variants.ts';
 import { compileOrThrow } from '../../src/simulation/scenario/compile/compile.ts';
 import { liveScript } from '../../src/simulation/simulators/script.ts';
 
@@ -12,7 +12,7 @@ export const SIMULATORS = parse(read('simulators.yaml')).sections.flatMap(({ sim
 /** @param name the preset's name, such as `raft/diverged` */
 export const presetOf = (name: string): string => read(`simulators/${name}.dsim`);
 
-export function liveScriptOf(id: string): Script {
+export function liveScriptOf(id: string): PlayerScript {
   const { presets, opening = presets[0] } = SIMULATORS.find((each) => each.id === id);
   return liveScript(
     presets.map((name) => compileOrThrow(presetOf(`${id}/${name}`))),

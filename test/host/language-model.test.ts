@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { Reader } from '../../src/hosts/vscode/language-model/reader.ts';
 import { LanguageModels } from '../../src/hosts/vscode/language-model/language-models.ts';
-import type { Review } from '../../src/course/interview/review.ts';
+import type { ModelReview } from '../../src/course/interview/review.ts';
 import { eventually } from './support.ts';
 
 const answers = [
@@ -41,9 +41,11 @@ describe('a language model of VS Code', () => {
     models.dispose();
   });
 
-  const read = async (name: string): Promise<{ review: Review | undefined; problem: string | null | undefined }> => {
+  const read = async (
+    name: string,
+  ): Promise<{ review: ModelReview | undefined; problem: string | null | undefined }> => {
     const id = models.names?.find((model) => model.name === name)?.id ?? assert.fail(`No model ${name}.`);
-    let review: Review | undefined;
+    let review: ModelReview | undefined;
     reader.read(id, { answers, level: 'senior', topics: [] }, async (found) => void (review = found));
     await eventually(() => reader.state?.isReading === false, `the model that ${name} has ended`);
     return { review, problem: reader.state?.problem };

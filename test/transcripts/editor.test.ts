@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../scripts/lib/project.ts';
 import type { ChallengeMove } from '../../src/shared/contract/interview/challenge-step.ts';
-import type { Edit } from '../../src/shared/contract/design/design.ts';
+import type { DesignEdit } from '../../src/shared/contract/design/design.ts';
 import type { PlotsState } from '../../src/shared/contract/simulation/plots.ts';
 import type { QuestionsState } from '../../src/shared/contract/course/questions.ts';
 import type { Latency } from '../../src/shared/contract/simulation/simulation.ts';
@@ -483,7 +483,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     ].join('\n\n');
     editor.disk.write({ 'notes.md': notes.replaceAll('\n', '\r\n') }, 'workspace');
     yield* editor.runs('runDesign', 'New Design…', 'workspace/first.mmd');
-    const edits: readonly Edit[] = [
+    const edits: readonly DesignEdit[] = [
       { action: 'add', kind: 'users' },
       { action: 'add', kind: 'service', from: 'users' },
       { action: 'set', target: 'service', name: 'time', value: 'soon' },

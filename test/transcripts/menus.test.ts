@@ -2,7 +2,7 @@
 import { cpSync, rmSync } from 'node:fs';
 
 import { inProject } from '../../scripts/lib/project.ts';
-import type { DesignState, Edit } from '../../src/shared/contract/design/design.ts';
+import type { DesignState, DesignEdit } from '../../src/shared/contract/design/design.ts';
 import type { SimulationView } from '../../src/shared/contract/simulation/simulation.ts';
 import { hidePrograms } from '../course/grader/languages/machine.ts';
 import { linesOf } from '../harness/expected.ts';
@@ -256,7 +256,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
       { action: 'correct', id: 'db', kind: 'mainframe' },
       { action: 'remove', target: { from: 'api', to: 'cache' } },
       { action: 'remove', target: 'cache' },
-    ] satisfies Edit[]) {
+    ] satisfies DesignEdit[]) {
       const answer = await editor.answerTo('draw', { text, edit });
       const drawn =
         answer.kind === 'response' ? (answer.result as Pick<DesignState, 'boxes'> & { text: string }) : null;

@@ -4,10 +4,10 @@ import { CanvasPen } from '../../webviews/simulation/space-time/canvas-pen.ts';
 import { paint } from '../../webviews/simulation/space-time/painter.ts';
 import { INKS, type Palette } from '../../webviews/simulation/space-time/pen.ts';
 import { renderSvg, wholeRun } from '../../webviews/simulation/space-time/picture.ts';
-import { OF_SCREEN, type Scene } from '../../webviews/simulation/space-time/scene.ts';
+import { OF_SCREEN, type DiagramScene } from '../../webviews/simulation/space-time/scene.ts';
 import { SvgPen } from '../../webviews/simulation/space-time/svg-pen.ts';
 import { fitToSpan, type Viewport } from '../../webviews/simulation/space-time/viewport.ts';
-import { Marks } from '../../webviews/simulation/space-time/vocabulary.ts';
+import { MessageMarks } from '../../webviews/simulation/space-time/vocabulary.ts';
 import { expectText } from '../harness/expected.ts';
 import { historyOf } from './space-time/histories.ts';
 
@@ -37,8 +37,8 @@ const history = historyOf(
   },
 );
 
-function sceneOf(size: Pick<Viewport, 'orientation' | 'width' | 'height'>, from: number, to: number): Scene {
-  const marks = new Marks(() => ({ pong: 'ping' }), signal([]));
+function sceneOf(size: Pick<Viewport, 'orientation' | 'width' | 'height'>, from: number, to: number): DiagramScene {
+  const marks = new MessageMarks(() => ({ pong: 'ping' }), signal([]));
   const told = (time: number, node: number) => ({ step: 1, time, node, text: '', value: `x ${node}` });
   return {
     history,

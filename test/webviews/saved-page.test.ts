@@ -15,7 +15,7 @@ import type { SceneView } from '../../src/shared/contract/simulation/simulation.
 import { buildDesignPage } from '../../src/simulation/html-export/design-page.ts';
 import { renderPageHtml } from '../../src/simulation/html-export/html.ts';
 import { collectModules } from '../../src/simulation/html-export/modules.ts';
-import type { Heading, PageContent } from '../../src/simulation/html-export/page.ts';
+import type { PageHeading, PageContent } from '../../src/simulation/html-export/page.ts';
 import { buildPanelPage } from '../../src/simulation/html-export/panel-page.ts';
 import { createPool } from '../../src/simulation/workers/worker-pool.ts';
 import { createSession, replayRun } from '../../src/simulation/sessions/opening.ts';
@@ -26,7 +26,10 @@ import { play } from '../programs/maelstrom/virtual.ts';
 import { runScenarioText, scenarioOf } from './simulation/panel.ts';
 import { expectSteadyPicture } from './simulation/steady.ts';
 
-const HOSTILE: Heading = { title: '</title><script>alert(1)</script> $& “Raft”', words: '<img src=x> & more\n</p>two' };
+const HOSTILE: PageHeading = {
+  title: '</title><script>alert(1)</script> $& “Raft”',
+  words: '<img src=x> & more\n</p>two',
+};
 
 function pageOf(session: Session, scene: SceneView | null = null): Promise<PageContent> {
   const notebook = { answers: {}, predictions: {}, bookmarks: [] };

@@ -1,6 +1,6 @@
 /** The counterpart of a simulation panel in tests: the real session, and the parts of the extension that they use. */
 import type { Notebook, simulationContract, SimulationView } from '../../src/shared/contract/simulation/simulation.ts';
-import type { Picture } from '../../src/shared/contract/simulation/space-time.ts';
+import type { SavedPicture } from '../../src/shared/contract/simulation/space-time.ts';
 import { listCounterparts } from '../../src/simulation/sessions/counterparts.ts';
 import { loadExploration } from '../../src/simulation/measurement/exploration/registry.ts';
 import type { Playground } from '../../src/simulation/playground/playground.ts';
@@ -26,7 +26,7 @@ export interface ModelOptions extends Partial<Pick<SimulationView, Added>> {
   /** Collects the runs that are opened or exported. */
   readonly opened?: unknown[];
   /** Collects the pictures that are saved. */
-  readonly pictures?: Picture[];
+  readonly pictures?: SavedPicture[];
 }
 
 /** What the extension adds to a session's view. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Picture } from '../../src/shared/contract/simulation/space-time.ts';
+import type { SavedPicture } from '../../src/shared/contract/simulation/space-time.ts';
 import { OUTLINES } from '../../webviews/simulation/space-time/shapes.ts';
 import type { Session } from '../harness/sessions.ts';
 import { until } from '../harness/until.ts';
@@ -31,7 +31,7 @@ describe('the space-time diagram', () => {
   const panels = simulationPanels();
 
   async function show(opening = troubled(), view: View = {}) {
-    const [session, pictures] = [await opening, [] as Picture[]];
+    const [session, pictures] = [await opening, [] as SavedPicture[]];
     const kept = { look: { picture: 'space-time' } };
     const panel = await panels.show(session, { width: 1300, theme: 'light', kept, ...view }, { pictures });
     const { page, button } = panel;

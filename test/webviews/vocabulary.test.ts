@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { signal } from '@preact/signals';
-import { Marks } from '../../webviews/simulation/space-time/vocabulary.ts';
+import { MessageMarks } from '../../webviews/simulation/space-time/vocabulary.ts';
 
 describe('the marks of messages', () => {
   it('are hollow for answers, with the color of their requests, whichever is seen first', () => {
     const answers = { Accepted: 'Accept', Promise: 'Prepare', Preempted: null };
-    const marks = new Marks(() => answers, signal([]));
+    const marks = new MessageMarks(() => answers, signal([]));
     const seen = ['Promise', 'Heartbeat', 'Accept', 'Preempted', 'Prepare', 'Accepted'].map(
       (type) => [type, marks.of(type)] as const,
     );
@@ -21,9 +21,9 @@ describe('the marks of messages', () => {
 
   it('stay the same when the panel is loaded again', () => {
     const types = signal<readonly string[]>([]);
-    const before = new Marks(() => ({}), types);
+    const before = new MessageMarks(() => ({}), types);
     const looks = ['RequestVote', 'AppendEntries'].map((type) => before.of(type));
-    const after = new Marks(() => ({}), signal(types.value));
+    const after = new MessageMarks(() => ({}), signal(types.value));
     assert.deepEqual(
       ['AppendEntries', 'RequestVote'].map((type) => after.of(type)),
       looks.toReversed(),

@@ -1,7 +1,7 @@
 /** The whiteboard with the design at work on it: under a load, along the path of an operation, or in a run. */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { DesignState } from '../../src/shared/contract/design/design.ts';
-import type { Fault, Snapshot } from '../../src/shared/contract/design/live.ts';
+import type { BoxFault, Snapshot } from '../../src/shared/contract/design/live.ts';
 import { PlaybackBar, usePlayer } from '../drawing/playback-bar.tsx';
 import { Whiteboard, type Action, type WhiteboardProps } from '../drawing/whiteboard.tsx';
 import { LoadBar, useLoad, useOperation } from './load-bar.tsx';
@@ -72,7 +72,7 @@ function faultsOf(model: Model, id: string, factor: number): readonly Action[] {
   const { snapshot, boxes, board } = model.state.value;
   const kind = boxes.find((box) => box.id === id)?.kind;
   const role = board.frames.find((frame) => frame.id === id)?.role;
-  const action = (label: string, fault: Fault): Action => ({
+  const action = (label: string, fault: BoxFault): Action => ({
     label,
     run: () => void model.play({ id, fault, factor }),
   });

@@ -2,7 +2,7 @@
 import mermaid from 'mermaid';
 import type { DiagramTheme } from './messages.ts';
 
-export interface Drawing {
+export interface RenderedDiagram {
   readonly svg: string;
   /** Natural size in CSS pixels. */
   readonly width: number;
@@ -28,7 +28,7 @@ const fixed = [
 ];
 
 /** Renders a Mermaid diagram. Throws mermaid's own error, with the line, if the source is invalid. */
-export async function draw(source: string, theme: DiagramTheme): Promise<Drawing> {
+export async function draw(source: string, theme: DiagramTheme): Promise<RenderedDiagram> {
   mermaid.initialize({
     startOnLoad: false,
     securityLevel: 'strict',
@@ -62,7 +62,7 @@ export async function draw(source: string, theme: DiagramTheme): Promise<Drawing
 /**
  * Mermaid scales its SVG to fill a page and writes it as HTML. An image needs a size of its own and well-formed XML.
  */
-function asImage(html: string): Drawing {
+function asImage(html: string): RenderedDiagram {
   const svg = new DOMParser().parseFromString(html, 'text/html').querySelector('svg');
   if (svg === null) throw new Error('Mermaid drew nothing.');
   const { width, height } = svg.viewBox.baseVal;

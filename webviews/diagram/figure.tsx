@@ -13,15 +13,15 @@ import { watchTheme } from './theme.ts';
 import './figure.css';
 import { followScrolling } from '../kit/accessibility/scrollers.ts';
 
-export interface Drawing {
+export interface DiagramRendering {
   readonly renderer: DiagramRenderer;
   readonly theme: ReadonlySignal<DiagramTheme>;
 }
 
-let shared: Drawing | undefined;
+let shared: DiagramRendering | undefined;
 
 /** What draws all diagrams of this page. */
-export function pageDrawing(): Drawing {
+export function pageDrawing(): DiagramRendering {
   const { diagram = '', nonce = '' } = document.body.dataset;
   return (shared ??= { renderer: createRenderer(diagram, nonce), theme: watchTheme() });
 }
@@ -31,7 +31,7 @@ type Outcome =
   | { readonly kind: 'drawn'; readonly picture: Picture }
   | { readonly kind: 'failed'; readonly message: string };
 
-type DiagramProps = LessonState['diagrams'][number] & { readonly drawing: Drawing };
+type DiagramProps = LessonState['diagrams'][number] & { readonly drawing: DiagramRendering };
 
 export function Diagram({ source, alternative, drawing }: DiagramProps) {
   const outcome = useSignal<Outcome>({ kind: 'drawing' });

@@ -1,6 +1,6 @@
 /** What every part of a drill's page gets: its state, and the ways to change it. */
 import { useSignal } from '@preact/signals';
-import type { DrawingView, Edit } from '../../src/shared/contract/design/design.ts';
+import type { DrawingView, DesignEdit } from '../../src/shared/contract/design/design.ts';
 import type { DrillContract, DrillMove, DrillState } from '../../src/shared/contract/course/drill.ts';
 import { LONGEST_RUN_MS } from '../kit/panel/bridge.ts';
 import type { Panel } from '../kit/panel/panel.tsx';
@@ -12,7 +12,7 @@ export interface Controls {
   readonly isRunning: boolean;
   readonly move: (move: DrillMove) => void;
   /** Applies an edit to the drawing. It is undefined unless the learner is changing their own design. */
-  readonly apply: ((edit: Edit) => Promise<DrawingView>) | undefined;
+  readonly apply: ((edit: DesignEdit) => Promise<DrawingView>) | undefined;
 }
 
 export function useControls(panel: Panel<DrillContract>): Controls {
@@ -24,7 +24,7 @@ export function useControls(panel: Panel<DrillContract>): Controls {
     await panel.attempt('move', move, { timeout: LONGEST_RUN_MS });
     running.value -= runs;
   };
-  const apply = async (edit: Edit): Promise<DrawingView> => (await panel.request('edit', edit)).stage.drawing;
+  const apply = async (edit: DesignEdit): Promise<DrawingView> => (await panel.request('edit', edit)).stage.drawing;
   return {
     panel,
     state,

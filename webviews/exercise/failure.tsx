@@ -1,13 +1,13 @@
 /** A failed test. The picture comes last, because a high one would push the hint and the buttons out of view. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Failure, Place } from '../../src/shared/contract/course/failure.ts';
+import type { TestFailure, FailingLine } from '../../src/shared/contract/course/failure.ts';
 import { WithCode } from '../kit/text/with-code.tsx';
 import type { PageProps } from './actions.tsx';
 import { Picture } from './failure-picture.tsx';
 
 interface FailedTestProps extends PageProps {
-  readonly failure: Failure;
+  readonly failure: TestFailure;
   /** The page's buttons, and the hints that they have revealed. */
   readonly children?: ComponentChildren;
 }
@@ -76,7 +76,7 @@ export function FailedTest({ panel, failure, children }: FailedTestProps) {
 }
 
 /** The link to the failure's line follows the text, unless that names the line itself. */
-function Explanation({ panel, text, place }: PageProps & Pick<Failure, 'place'> & { readonly text: string }) {
+function Explanation({ panel, text, place }: PageProps & Pick<TestFailure, 'place'> & { readonly text: string }) {
   const words = text.split(/([\w./-]+:\d+)/);
   const index = place ? words.lastIndexOf(`${place.file}:${place.line}`) : -1;
   return (
@@ -88,7 +88,7 @@ function Explanation({ panel, text, place }: PageProps & Pick<Failure, 'place'> 
   );
 }
 
-function PlaceLink({ panel, place, row }: PageProps & { readonly place: Place; readonly row: number | null }) {
+function PlaceLink({ panel, place, row }: PageProps & { readonly place: FailingLine; readonly row: number | null }) {
   return (
     <button type="button" class="exercise-place" onClick={() => void panel.attempt('showCode', { row })}>
       {place.file}:{place.line}
@@ -96,7 +96,7 @@ function PlaceLink({ panel, place, row }: PageProps & { readonly place: Place; r
   );
 }
 
-function Lines({ lines }: Pick<Failure, 'lines'>) {
+function Lines({ lines }: Pick<TestFailure, 'lines'>) {
   if (lines.length === 0) return null;
   return (
     <ol class="failure-lines">

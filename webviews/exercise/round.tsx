@@ -1,5 +1,5 @@
 /** What a coding round adds to an exercise's page: the pace, and the review. */
-import type { Pace, Review } from '../../src/shared/contract/course/exercise.ts';
+import type { RoundPace, RoundReviewView } from '../../src/shared/contract/course/exercise.ts';
 import { lapOf } from '../../src/shared/util/lap.ts';
 import { clockOf } from '../kit/text/clock.ts';
 import { useNow } from '../interview/time-left.tsx';
@@ -9,7 +9,7 @@ import { FailedTest } from './failure.tsx';
 
 const SIGNS = { solved: '✓ ', unsolved: '✗ ', current: '', later: '' };
 
-export function PaceBar({ panel, parts, since, actions }: PageProps & Pace) {
+export function PaceBar({ panel, parts, since, actions }: PageProps & RoundPace) {
   const lap = lapOf(since, Math.max(since ?? 0, useNow(1000)));
   const slots = parts.map((part) => (part.state === 'current' ? { ...part, spent: part.spent + lap } : part));
   const total = (of: 'spent' | 'planned'): string => clockOf(slots.reduce((sum, slot) => sum + slot[of], 0));
@@ -38,7 +38,7 @@ export function PaceBar({ panel, parts, since, actions }: PageProps & Pace) {
   );
 }
 
-export function RoundReview({ panel, parts, obstacle }: PageProps & Review) {
+export function RoundReview({ panel, parts, obstacle }: PageProps & RoundReviewView) {
   return (
     <>
       <section class="round-review">
@@ -77,7 +77,7 @@ export function RoundReview({ panel, parts, obstacle }: PageProps & Review) {
   );
 }
 
-export function FollowUps({ followUps }: Pick<Review, 'followUps'>) {
+export function FollowUps({ followUps }: Pick<RoundReviewView, 'followUps'>) {
   if (followUps.length === 0) return null;
   return (
     <section>

@@ -1,6 +1,6 @@
 /** Feedback from a language model. The button that sends is below the text that is sent, and nowhere else. */
 import { useSignal } from '@preact/signals';
-import type { Feedback } from '../../src/shared/contract/interview/experience.ts';
+import type { FeedbackView } from '../../src/shared/contract/interview/experience.ts';
 import { Button } from '../kit/controls/button.tsx';
 import { Dialog } from '../kit/controls/dialog.tsx';
 import { Markdown } from '../kit/text/markdown.tsx';
@@ -9,7 +9,7 @@ import type { AnswerPanel } from './answer.tsx';
 /** The options for requests that wait for the user to answer a dialog of VS Code. */
 export const WITH_DIALOG = { timeout: 3_600_000 };
 
-export function ModelFeedback({ panel, feedback }: { readonly panel: AnswerPanel; readonly feedback: Feedback }) {
+export function ModelFeedback({ panel, feedback }: { readonly panel: AnswerPanel; readonly feedback: FeedbackView }) {
   const seen = useSignal<string | null>(null);
   if (!feedback || (feedback.models.length === 0 && feedback.text === '')) return null;
   const { models, isReading, problem, text } = feedback;
@@ -44,7 +44,7 @@ export function ModelFeedback({ panel, feedback }: { readonly panel: AnswerPanel
   );
 }
 
-interface SendDialogProps extends Pick<NonNullable<Feedback>, 'models'> {
+interface SendDialogProps extends Pick<NonNullable<FeedbackView>, 'models'> {
   readonly prompt: string;
   readonly onSend: (model: string) => void;
   readonly onClose: () => void;

@@ -1,7 +1,7 @@
 /** Stands in for a simulation panel's connection. It passes what the player asks for to that of the figure's panel. */
 import { signal } from '@preact/signals';
 import * as v from 'valibot';
-import { Change, applyChange } from '../../src/shared/contract/messaging/changes.ts';
+import { ValueChange, applyChange } from '../../src/shared/contract/messaging/changes.ts';
 import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
 import { PLAYER_METHODS } from '../../src/shared/contract/simulation/figure-methods.ts';
 import { Ruling } from '../../src/shared/contract/simulation/playground.ts';
@@ -24,7 +24,7 @@ export async function connectFigure({ target, request }: FigureProps, closing: A
     if (method === 'waypoints') return v.parse(v.array(Waypoint), answer);
     if (method === 'consult') return v.parse(Ruling, answer);
     // The extension has validated the whole view.
-    return (state.value = applyChange(state.peek(), v.parse(v.nullable(Change), answer)) as SimulationView);
+    return (state.value = applyChange(state.peek(), v.parse(v.nullable(ValueChange), answer)) as SimulationView);
   };
   const attempt = (method: string, params: unknown): Promise<unknown> => {
     failure.value = null;

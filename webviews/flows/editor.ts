@@ -1,7 +1,7 @@
 /** The text that people type, on its way into the drawing. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { DrawingView, Edit } from '../../src/shared/contract/design/design.ts';
+import type { DrawingView, DesignEdit } from '../../src/shared/contract/design/design.ts';
 import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
 import type { FlowEdit, FlowView } from '../../src/shared/contract/flow/editor.ts';
 
@@ -10,7 +10,7 @@ export type FlowEditor = ReturnType<typeof useFlowEditor>;
 /** A pause in typing, after which the text is saved and checked. */
 const PAUSE_MS = 400;
 
-export function useFlowEditor(flow: FlowView | undefined, apply?: (edit: Edit) => Promise<DrawingView>) {
+export function useFlowEditor(flow: FlowView | undefined, apply?: (edit: DesignEdit) => Promise<DrawingView>) {
   /** The drawing keeps no blank lines, so the text stays as typed until something else changes the flow. */
   const typed = useSignal<string | null>(null);
   const isUnsaved = useSignal(false);

@@ -1,12 +1,12 @@
 /** A flow's run in the sequence view. */
 import { useMemo } from 'preact/hooks';
-import type { Story, StoryRow } from '../../src/shared/contract/flow/report.ts';
+import type { FlowStory, StoryRow } from '../../src/shared/contract/flow/report.ts';
 import type { SequenceRow, SequenceView } from '../../src/shared/contract/simulation/views/sequence.ts';
 import type { Remark, Tone } from '../../src/shared/contract/simulation/views/tone.ts';
 import { ScrollingSequence } from '../simulation/views/sequence/scrolling.tsx';
 
 interface SequenceProps {
-  readonly story: Story;
+  readonly story: FlowStory;
   /** The row that is playing. Later ones are hidden. */
   readonly at: number | null;
   readonly label?: string;
@@ -21,7 +21,7 @@ export function Sequence({ story, at, label = 'Counterexample', opensAtEnd = fal
   return <ScrollingSequence view={view} label={label} current={at} opensAtEnd={opensAtEnd} />;
 }
 
-function viewOf(story: Story): SequenceView {
+function viewOf(story: FlowStory): SequenceView {
   return {
     kind: 'sequence',
     lanes: story.lanes.map((name) => ({ name, node: null, status: null })),
@@ -37,7 +37,7 @@ function viewOf(story: Story): SequenceView {
   };
 }
 
-function phraseOf({ from, to, who, request, label, result, isFault }: StoryRow, { lanes, boxes }: Story): Remark {
+function phraseOf({ from, to, who, request, label, result, isFault }: StoryRow, { lanes, boxes }: FlowStory): Remark {
   // On a client's own lane, its name goes without saying.
   const isNamed = who !== '' && !((boxes[from] === null || boxes[to] === null) && lanes.includes(who));
   const named = isFault && from === to ? `${label} (${who})` : `${who}: ${label}`;

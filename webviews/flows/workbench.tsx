@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { Fragment, type ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import type { DrawingView, Edit } from '../../src/shared/contract/design/design.ts';
+import type { DrawingView, DesignEdit } from '../../src/shared/contract/design/design.ts';
 import type { TaskView } from '../../src/shared/contract/flow/editor.ts';
 import type { FlowReport, StoryRow } from '../../src/shared/contract/flow/report.ts';
 import { markCulprit, Whiteboard, type Highlight } from '../drawing/whiteboard.tsx';
@@ -19,7 +19,7 @@ interface WorkbenchProps {
    * Applies an edit. Without it, the flow can only be read.
    * @throws Error with a message for users
    */
-  readonly apply?: ((edit: Edit) => Promise<DrawingView>) | undefined;
+  readonly apply?: ((edit: DesignEdit) => Promise<DrawingView>) | undefined;
   /** Whether `apply` may change the boxes, too. */
   readonly canDraw?: boolean;
   /** Whether the task, the drawing and the result take turns, so that each has all of the room. */

@@ -13,8 +13,8 @@ import type { Thing } from '../../src/shared/contract/simulation/things.ts';
 import { Figure } from '../figure/frame.tsx';
 import type { Bridge } from '../kit/panel/bridge.ts';
 import { Html } from '../kit/text/html.tsx';
-import { goToHeading, type Heading } from './contents.tsx';
-import { Diagram, type Drawing } from '../diagram/figure.tsx';
+import { goToHeading, type LessonHeading } from './contents.tsx';
+import { Diagram, type DiagramRendering } from '../diagram/figure.tsx';
 import { ScenarioBlock, type ScenarioActions } from './scenario.tsx';
 import { followScrolling } from '../kit/accessibility/scrollers.ts';
 import { Missing } from './missing.tsx';
@@ -23,10 +23,10 @@ import type { LessonLook } from './look.ts';
 
 interface ArticleProps extends Pick<LessonState, 'html' | 'diagrams' | 'scenarios' | 'missing' | 'figures'> {
   readonly request: Bridge<LessonContract>['request'];
-  readonly drawing: Drawing;
+  readonly drawing: DiagramRendering;
   readonly reports: LessonLook['reports'];
   readonly scenarioActions: ScenarioActions;
-  readonly onHeadings: (headings: readonly Heading[]) => void;
+  readonly onHeadings: (headings: readonly LessonHeading[]) => void;
   /** The things that the text can mention. */
   readonly things: readonly Thing[];
   readonly onMention: (name: string) => void;
@@ -179,7 +179,7 @@ function putAwayTerm({ key, target }: KeyboardEvent): void {
   if (key === 'Escape' && target instanceof HTMLElement && target.closest('.term') !== null) target.blur();
 }
 
-function headingsIn(content: Element): readonly Heading[] {
+function headingsIn(content: Element): readonly LessonHeading[] {
   return [...content.querySelectorAll('h2[id], h3[id]')].map(({ id, textContent, localName }) => ({
     id,
     text: textContent,

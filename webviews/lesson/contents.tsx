@@ -1,12 +1,12 @@
 /** The lesson's headings next to the text, if there is room. */
 
-export interface Heading {
+export interface LessonHeading {
   readonly id: string;
   readonly text: string;
   readonly level: 2 | 3;
 }
 
-export function Contents({ headings }: { readonly headings: readonly Heading[] }) {
+export function Contents({ headings }: { readonly headings: readonly LessonHeading[] }) {
   if (headings.length < 2) return null;
   return (
     <nav class="lesson-contents" aria-labelledby="contents">

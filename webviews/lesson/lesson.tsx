@@ -9,18 +9,18 @@ import { LiveRegion } from '../kit/accessibility/live-region.tsx';
 import type { Panel } from '../kit/panel/panel.tsx';
 import { useReadingPlace } from '../kit/panel/reading-place.ts';
 import { Article } from './article.tsx';
-import { Contents, goToHeading, type Heading } from './contents.tsx';
-import type { Drawing } from '../diagram/figure.tsx';
+import { Contents, goToHeading, type LessonHeading } from './contents.tsx';
+import type { DiagramRendering } from '../diagram/figure.tsx';
 import { lessonLook } from './look.ts';
 
 interface LessonProps {
   readonly panel: Panel<LessonContract>;
-  readonly drawing: Drawing;
+  readonly drawing: DiagramRendering;
 }
 
 export function Lesson({ panel, drawing }: LessonProps) {
   const lesson = panel.state.value;
-  const headings = useSignal<readonly Heading[]>([]);
+  const headings = useSignal<readonly LessonHeading[]>([]);
   const announcement = useSignal('');
   const [look] = useState(() => lessonLook(panel));
   useReadingPlace(look.place);

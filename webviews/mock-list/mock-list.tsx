@@ -1,6 +1,6 @@
 import { useSignal } from '@preact/signals';
-import type { MockListContract, Offer } from '../../src/shared/contract/interview/mock-list.ts';
-import type { QuestionRow, SearchResult } from '../../src/shared/contract/course/question-list.ts';
+import type { MockListContract, MockOffer } from '../../src/shared/contract/interview/mock-list.ts';
+import type { QuestionRow, QuestionSearchResult } from '../../src/shared/contract/course/question-list.ts';
 import { Button } from '../kit/controls/button.tsx';
 import type { Panel } from '../kit/panel/panel.tsx';
 import { focusByKey } from '../kit/accessibility/roving.ts';
@@ -66,7 +66,7 @@ function Scenarios({ rows, open, panel }: ScenariosProps) {
   const search = (typed: string) => panel.attempt('search', { text: typed });
   const { cruxes } = panel.state.value;
   const text = useSignal('');
-  const latest = useSignal<SearchResult | null>(null);
+  const latest = useSignal<QuestionSearchResult | null>(null);
   const query = text.value.trim();
   const shown = useSearch(rows, query, latest, search);
   const whyEmpty =
@@ -134,7 +134,7 @@ function Scenarios({ rows, open, panel }: ScenariosProps) {
   );
 }
 
-function Offers({ title, offers, open }: Opening & { readonly title: string; readonly offers: readonly Offer[] }) {
+function Offers({ title, offers, open }: Opening & { readonly title: string; readonly offers: readonly MockOffer[] }) {
   if (offers.length === 0) return null;
   return (
     <section aria-label={title}>

@@ -1,7 +1,7 @@
 /** The steps of the deep dive, which the candidate takes in any order. */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import type { Edit } from '../../src/shared/contract/design/design.ts';
+import type { DesignEdit } from '../../src/shared/contract/design/design.ts';
 import type { ProjectState } from '../../src/shared/contract/interview/experience.ts';
 import { Notice } from '../drawing/notice.tsx';
 import { Whiteboard } from '../drawing/whiteboard.tsx';
@@ -80,7 +80,7 @@ function Story({ panel, state }: StepProps) {
 function Drawing({ panel, state: { drawing } }: StepProps) {
   const { obstacle, isBlank, problems } = drawing;
   const notices = isBlank || obstacle === null ? problems : [obstacle];
-  const apply = async (edit: Edit) => (await panel.request('draw', edit)).drawing;
+  const apply = async (edit: DesignEdit) => (await panel.request('draw', edit)).drawing;
   return (
     <>
       <p>Draw it as it really was, with its flaws. Put the numbers that you know into the labels, such as “API x6”.</p>

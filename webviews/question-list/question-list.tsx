@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import * as v from 'valibot';
 import {
   QuestionFilter,
-  SearchResult,
+  QuestionSearchResult,
   type QuestionListContract,
   type QuestionRow,
 } from '../../src/shared/contract/course/question-list.ts';
@@ -20,7 +20,7 @@ const Look = v.object({
   /** When a command requested the filter that was applied last. */
   appliedAt: v.optional(v.number(), 0),
   /** The search's result is kept so that the same rows are there at once when the learner comes back. */
-  result: v.optional(v.nullable(SearchResult), null),
+  result: v.optional(v.nullable(QuestionSearchResult), null),
   /** The row from which the learner left the page. */
   opened: v.optional(v.string(), ''),
 });

@@ -1,7 +1,7 @@
 /** Has the extension search a list's rows while the learner types. */
 import type { Signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import type { FoundRow, QuestionRow, SearchResult } from '../../src/shared/contract/course/question-list.ts';
+import type { FoundRow, QuestionRow, QuestionSearchResult } from '../../src/shared/contract/course/question-list.ts';
 
 export type ShownRow = QuestionRow & FoundRow;
 
@@ -12,8 +12,8 @@ export type ShownRow = QuestionRow & FoundRow;
 export function useSearch(
   rows: readonly QuestionRow[],
   text: string,
-  result: Signal<SearchResult | null>,
-  search: (text: string) => Promise<SearchResult | null>,
+  result: Signal<QuestionSearchResult | null>,
+  search: (text: string) => Promise<QuestionSearchResult | null>,
 ): readonly ShownRow[] {
   useLayoutEffect(() => {
     let isCurrent = true;

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Answer, QuestionsState, QuestionView } from '../../src/shared/contract/course/questions.ts';
 import type { AnsweringPanel } from './answering.ts';
 import { ChoiceAnswer } from './choice.tsx';
-import type { Draft } from './drafts.ts';
+import type { AnswerDraft } from './drafts.ts';
 import { NumberAnswer } from './number.tsx';
 import { OrderAnswer } from './order.tsx';
 import { WrittenAnswer } from './written.tsx';
@@ -12,7 +12,7 @@ interface AnswerFormProps {
   readonly panel: AnsweringPanel;
   readonly action: string;
   readonly question: QuestionView;
-  readonly draft: Draft;
+  readonly draft: AnswerDraft;
   /** The drawing beside a written answer. */
   readonly board: ComponentChildren;
   readonly answer: QuestionsState['answer'];

@@ -8,7 +8,7 @@ import { createLookSignals, type LookSignals, type Memory } from '../kit/panel/m
 
 export type Marks = readonly (boolean | null)[];
 
-export interface Draft {
+export interface AnswerDraft {
   readonly chosen: Signal<readonly number[]>;
   /** The options in their present order. */
   readonly order: Signal<readonly number[]>;
@@ -59,7 +59,7 @@ const Look = v.object({
 });
 
 export class Drafts {
-  private readonly drafts = new Map<string, Draft>();
+  private readonly drafts = new Map<string, AnswerDraft>();
   private readonly kept: LookSignals<v.InferOutput<typeof Look>>['drafts'];
 
   /** @param memory restores the entries of an earlier page */
@@ -73,7 +73,7 @@ export class Drafts {
     readonly options: readonly unknown[];
     readonly written: string;
     readonly design?: string;
-  }): Draft {
+  }): AnswerDraft {
     const known = this.drafts.get(question.id);
     if (known !== undefined) return known;
     const indexes = [...question.options.keys()];
@@ -115,7 +115,7 @@ export class Drafts {
     return Object.entries(this.kept.peek()).find(([id, { text }]) => matches(id) && text !== '')?.[1].text ?? '';
   }
 
-  private keep(id: string, { chosen, order, text, numbers: typed, design, marks }: Draft): void {
+  private keep(id: string, { chosen, order, text, numbers: typed, design, marks }: AnswerDraft): void {
     let isAsItWas = true;
     effect(() => {
       const entered = {
@@ -134,7 +134,7 @@ export class Drafts {
   /**
    * Prepares a draft for another attempt. Choices start over; an order and a text continue from their present state.
    */
-  startOver(draft: Draft): void {
+  startOver(draft: AnswerDraft): void {
     draft.chosen.value = [];
     draft.marks.value = [];
     draft.followUps.value = 0;

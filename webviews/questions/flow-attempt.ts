@@ -1,18 +1,18 @@
 /** The learner's code in a flow question: its drawing, its latest check, and handing it in. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { DrawingView, Edit } from '../../src/shared/contract/design/design.ts';
+import type { DrawingView, DesignEdit } from '../../src/shared/contract/design/design.ts';
 import { passes, type FlowReport } from '../../src/shared/contract/flow/report.ts';
 import type { QuestionsContract, QuestionView } from '../../src/shared/contract/course/questions.ts';
 import { LONGEST_RUN_MS } from '../kit/panel/bridge.ts';
 import type { Panel } from '../kit/panel/panel.tsx';
-import type { Draft } from './drafts.ts';
+import type { AnswerDraft } from './drafts.ts';
 import type { Moves } from './moves.ts';
 
 export interface FlowQuestionProps {
   readonly panel: Panel<QuestionsContract>;
   readonly question: QuestionView;
-  readonly draft: Draft;
+  readonly draft: AnswerDraft;
   readonly moves: Moves;
 }
 
@@ -44,7 +44,7 @@ export function useFlowAttempt(
     if (answer && text !== checked.peek()?.text) void check(text);
   }, [text, answer === null]);
 
-  const apply = async (edit: Edit): Promise<DrawingView> => {
+  const apply = async (edit: DesignEdit): Promise<DrawingView> => {
     const drawn = await panel.request('draw', { text: draft.design.peek(), edit });
     [drawing.value, draft.design.value] = [drawn, drawn.text];
     return drawn;

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Answer, QuestionView } from '../../src/shared/contract/course/questions.ts';
 import type { AnsweringPanel, AnsweringState } from './answering.ts';
-import type { Draft, Marks } from './drafts.ts';
+import type { AnswerDraft, Marks } from './drafts.ts';
 
 /**
  * The element that gets the focus when the next state is rendered. In an exam, that is the next question, or the
@@ -77,7 +77,7 @@ export function useMoves(panel: AnsweringPanel, isAside = false) {
       );
     isAnswering.current = false;
   };
-  const judge = (draft: Draft, marks: Marks): Promise<void> =>
+  const judge = (draft: AnswerDraft, marks: Marks): Promise<void> =>
     settle(panel.attempt('judge', { marks: [...marks] }), null, (state) => {
       draft.recorded.value = draft.marks.value;
       return state.interview || state.marking ? '' : describeJudgment(state.questions[state.current]);

@@ -6,7 +6,7 @@ import { Html } from '../kit/text/html.tsx';
 import { isInterviewQuestion, type AnsweringPanel } from './answering.ts';
 import { AnswerForm } from './answer-form.tsx';
 import { BriefView } from './brief.tsx';
-import type { Draft } from './drafts.ts';
+import type { AnswerDraft } from './drafts.ts';
 import { isExam, type Moves } from './moves.ts';
 import { Reading } from './reading.tsx';
 import { ReviewedPoints, Summary } from './reviewed.tsx';
@@ -22,7 +22,7 @@ import { Whiteboard } from './whiteboard.tsx';
 interface QuestionProps {
   readonly panel: AnsweringPanel;
   readonly question: QuestionView;
-  readonly draft: Draft;
+  readonly draft: AnswerDraft;
   readonly moves: Moves;
   /** All that was said in a conversation. */
   readonly record?: ComponentChildren;

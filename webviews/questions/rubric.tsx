@@ -2,14 +2,14 @@
 import type { Feedback, QuestionView } from '../../src/shared/contract/course/questions.ts';
 import { Button } from '../kit/controls/button.tsx';
 import type { AnsweringPanel } from './answering.ts';
-import type { Draft } from './drafts.ts';
+import type { AnswerDraft } from './drafts.ts';
 import { describeJudgment, type Moves } from './moves.ts';
 
 interface RubricProps {
   readonly panel: AnsweringPanel;
   readonly question: QuestionView;
   readonly feedback: Feedback;
-  readonly draft: Draft;
+  readonly draft: AnswerDraft;
   readonly moves: Moves;
 }
 

@@ -1,6 +1,6 @@
 /** The drawing beside an answer. Its text is a part of the draft. */
 import { useSignal, useSignalEffect, type Signal } from '@preact/signals';
-import type { DrawingView, Edit } from '../../src/shared/contract/design/design.ts';
+import type { DrawingView, DesignEdit } from '../../src/shared/contract/design/design.ts';
 import { findEditedField, type FieldRef } from '../../src/shared/contract/design/fields.ts';
 import { Notice } from '../drawing/notice.tsx';
 import { Whiteboard as Board, type WhiteboardProps as BoardProps } from '../drawing/whiteboard.tsx';
@@ -45,7 +45,7 @@ export function Whiteboard({ panel, design, onFieldSet, ...overlay }: Whiteboard
     });
   });
   useSignalEffect(() => void (latest = drawing.value ?? latest));
-  const apply = async (edit: Edit): Promise<DrawingView> => {
+  const apply = async (edit: DesignEdit): Promise<DrawingView> => {
     const request = panel.request('draw', { text: design.value, edit });
     pendingEdit = Promise.allSettled([request]);
     const drawn = await request;

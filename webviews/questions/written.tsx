@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { Button } from '../kit/controls/button.tsx';
 import type { Answer, QuestionView } from '../../src/shared/contract/course/questions.ts';
 import type { AnsweringPanel } from './answering.ts';
-import type { Draft } from './drafts.ts';
+import type { AnswerDraft } from './drafts.ts';
 import { isExam } from './moves.ts';
 import { WrittenField } from './written-field.tsx';
 
@@ -13,7 +13,7 @@ type Written = Extract<Answer, { kind: 'text' }>;
 interface WrittenProps {
   readonly panel: AnsweringPanel;
   readonly question: QuestionView;
-  readonly draft: Draft;
+  readonly draft: AnswerDraft;
   readonly board: ComponentChildren;
   /** The given answer; null until there is one. */
   readonly given: Written | null;
@@ -24,7 +24,10 @@ export const FORMULA_HINT = 'We check formulas with an equals sign, such as 5M a
 
 const rows = { 'short-answer': 5, design: 14 } as const;
 
-export function writtenAnswer({ estimates, ...question }: QuestionView, { text, numbers, design }: Draft): Written {
+export function writtenAnswer(
+  { estimates, ...question }: QuestionView,
+  { text, numbers, design }: AnswerDraft,
+): Written {
   return {
     kind: 'text',
     text: text.value,

@@ -1,7 +1,7 @@
 /** One step of the drawing's build-up: what has been explained so far, with this step's path lit and numbered. */
 import type { Chains, PathPicture } from '../../src/shared/contract/design/solution-picture.ts';
 import { arrowFor, hopsAlong } from '../../src/shared/util/chains.ts';
-import type { Hop } from '../whiteboard/api.ts';
+import type { BoardHop } from '../whiteboard/api.ts';
 import { boxName, Still, type Emphasis } from './still.tsx';
 
 export function Path({ drawing, lit, earlier }: PathPicture) {
@@ -12,7 +12,7 @@ export function Path({ drawing, lit, earlier }: PathPicture) {
     const isNew = known.size > 0 && !known.has(id);
     return { emphasis: 'lit', step: order.indexOf(id) + 1, tag: isNew ? 'new' : undefined } as const;
   };
-  const arrowLook = (ends: Hop): Emphasis => {
+  const arrowLook = (ends: BoardHop): Emphasis => {
     const arrow = arrowFor(ends, drawing.arrows);
     const isOn = (chains: Chains): boolean => hopsAlong(chains).some((hop) => arrowFor(hop, drawing.arrows) === arrow);
     if (isOn(lit)) return 'lit';

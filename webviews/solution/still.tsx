@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { DrawingView } from '../../src/shared/contract/design/design.ts';
 import type { DesignPicture } from '../../src/shared/contract/design/solution-picture.ts';
 import { measureInFont } from '../kit/pictures/text.ts';
-import type { Hop } from '../whiteboard/api.ts';
+import type { BoardHop } from '../whiteboard/api.ts';
 import { ArrowLabel, ArrowLine, FigureShape, type FigureArt } from '../whiteboard/art.tsx';
 import type { Figure } from '../whiteboard/figures.ts';
 import { boundsOf, inflateRect, type Size } from '../kit/pictures/geometry.ts';
@@ -25,7 +25,7 @@ interface StillProps {
   /** Numbers on boxes and arrows. A drawing that is too large to read whole begins with their part. */
   readonly marks?: DesignPicture['marks'];
   readonly boxLook: (id: string) => Omit<FigureArt, 'figure'> & { readonly emphasis: Emphasis };
-  readonly arrowLook: (arrow: Hop) => Emphasis;
+  readonly arrowLook: (arrow: BoardHop) => Emphasis;
 }
 
 /** The height that a layout should fit, so that a picture and its paragraph share the screen. */

@@ -1,13 +1,13 @@
 /** What several pages have. */
 import { useState } from 'preact/hooks';
-import type { QuestionView } from '../../src/shared/contract/interview/experience.ts';
+import type { ExperienceQuestionView } from '../../src/shared/contract/interview/experience.ts';
 import { WITH_DIALOG } from '../experience/feedback.tsx';
 import { useNow } from '../interview/time-left.tsx';
 import { Button } from '../kit/controls/button.tsx';
 import { clockOf } from '../kit/text/clock.ts';
 import type { StoriesPanel } from './panel.ts';
 
-export function Transcript({ said }: Pick<QuestionView, 'said'>) {
+export function Transcript({ said }: Pick<ExperienceQuestionView, 'said'>) {
   return (
     <dl class="transcript">
       {said.map(({ question, answer }) => (
@@ -52,7 +52,7 @@ export function Tick({ label, isOn, onToggle }: TickProps) {
   );
 }
 
-export function Points({ panel, points }: { readonly panel: StoriesPanel } & Pick<QuestionView, 'points'>) {
+export function Points({ panel, points }: { readonly panel: StoriesPanel } & Pick<ExperienceQuestionView, 'points'>) {
   return points.map(({ id, text, isMarked }) => (
     <Tick
       key={id}

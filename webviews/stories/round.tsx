@@ -1,7 +1,7 @@
 /** A behavioral round that is under way. Like an interviewer, it gives no feedback. */
 import { useSignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import type { QuestionView } from '../../src/shared/contract/interview/experience.ts';
+import type { ExperienceQuestionView } from '../../src/shared/contract/interview/experience.ts';
 import { Answer } from '../experience/answer.tsx';
 import { SendDialog } from '../experience/feedback.tsx';
 import { Button } from '../kit/controls/button.tsx';
@@ -9,7 +9,7 @@ import { TimeLeft } from '../interview/time-left.tsx';
 import type { StoriesPanel } from './panel.ts';
 import { Exits, Points, Stopwatch, Transcript } from './parts.tsx';
 
-export function Question({ panel, view }: { readonly panel: StoriesPanel; readonly view: QuestionView }) {
+export function Question({ panel, view }: { readonly panel: StoriesPanel; readonly view: ExperienceQuestionView }) {
   const { title, position, endsAt, question, said, isFollowUp, fields, points, stories, interviewer } = view;
   const answers = fields.map((field) => <Answer key={field.id} panel={panel} field={field} />);
   // The fold stays open when its text is deleted.
@@ -71,11 +71,11 @@ export function Question({ panel, view }: { readonly panel: StoriesPanel; readon
   );
 }
 
-function isBlank({ fields }: QuestionView): boolean {
+function isBlank({ fields }: ExperienceQuestionView): boolean {
   return fields.every(({ text }) => text.trim() === '');
 }
 
-function Continue({ panel, view }: { readonly panel: StoriesPanel; readonly view: QuestionView }) {
+function Continue({ panel, view }: { readonly panel: StoriesPanel; readonly view: ExperienceQuestionView }) {
   const { step, interviewer } = view;
   const seen = useSignal<string | null>(null);
   const prompt = seen.value;

@@ -1,9 +1,9 @@
 /** What a panel and the whiteboard know of each other. They are separate bundles, so only plain values pass. */
-import type { DrawingView, Edit } from '../../src/shared/contract/design/design.ts';
+import type { DrawingView, DesignEdit } from '../../src/shared/contract/design/design.ts';
 import type { TestFields } from '../../src/shared/contract/design/fields.ts';
 import type { Snapshot } from '../../src/shared/contract/design/live.ts';
 
-export interface Hop {
+export interface BoardHop {
   readonly from: string;
   readonly to: string;
 }
@@ -16,13 +16,13 @@ export type BoxLoad = Snapshot['boxes'][number] & {
 export interface Highlight {
   readonly boxes: readonly string[];
   /** The steps between the boxes. They are given if the boxes are a path, in which they are numbered. */
-  readonly hops?: readonly Hop[] | undefined;
+  readonly hops?: readonly BoardHop[] | undefined;
   /** For each box, a few words that take the place of its load, such as the time spent there. */
   readonly remarks?: readonly string[] | undefined;
 }
 
 /** A single message on its way. */
-export interface Dot extends Hop {
+export interface Dot extends BoardHop {
   readonly id: number;
   /** How far it has come, from 0 to 1. */
   readonly share: number;
@@ -51,7 +51,7 @@ export interface WhiteboardProps {
    * Applies an edit. Without it, the drawing can't be changed.
    * @throws Error with a message for users
    */
-  readonly apply?: ((edit: Edit) => Promise<DrawingView>) | undefined;
+  readonly apply?: ((edit: DesignEdit) => Promise<DrawingView>) | undefined;
   /**
    * The fields that a test's run reads, which are the only ones offered during the test. By default, all are offered.
    */
@@ -72,7 +72,7 @@ export interface WhiteboardProps {
   readonly flows?: Readonly<Snapshot['flows']> | undefined;
   readonly dots?: readonly Dot[] | undefined;
   /** The links that lose all messages. */
-  readonly cuts?: readonly Hop[] | undefined;
+  readonly cuts?: readonly BoardHop[] | undefined;
   /** Whether the text around it calls boxes by their ids. A box then shows its id, unless its name has it. */
   readonly showsIds?: boolean | undefined;
   readonly highlight?: Highlight | undefined;

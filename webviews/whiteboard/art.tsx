@@ -11,7 +11,7 @@ import { ICON, ICON_GAP, LOAD_HEIGHT, TITLE_HEIGHT, type BoxFigure, type Connect
 import { centerOf, type Rect, type Size } from '../kit/pictures/geometry.ts';
 import { InteriorShape } from './interior.tsx';
 import { appearanceOf } from './looks.ts';
-import type { Route } from './routes.ts';
+import type { ArrowRoute } from './routes.ts';
 
 /** Above this utilization, a queue grows quickly. */
 const TIGHT = 0.8;
@@ -20,7 +20,7 @@ export const FRAME_ICONS = { zone: Building2, region: Earth, group: Group };
 const GAUGE_WIDTH = 64;
 
 /** The load of a box as it is drawn. What changes in every second of a run may be a signal. */
-export interface Meter {
+export interface LoadMeter {
   readonly text: Signalish<string>;
   /** The length of the gauge's filled part, in pixels. Null if the box has no limit. */
   readonly filled: Signalish<number> | null;
@@ -40,12 +40,12 @@ export function meterOf({ text, utilization, change, trouble, interior, tag }: B
     isInTrouble: Boolean(trouble),
     interior,
     tag,
-  } satisfies Meter;
+  } satisfies LoadMeter;
 }
 
 export interface FigureArt {
   readonly figure: Figure;
-  readonly load?: Meter | undefined;
+  readonly load?: LoadMeter | undefined;
   /** The figure's number on a path. */
   readonly step?: number | undefined;
   /** Another name for the figure. */
@@ -114,7 +114,7 @@ function Box({ box, load, step, tag, neighbors = [] }: { readonly box: BoxFigure
   );
 }
 
-function Load({ load: { text, filled }, x, y }: { readonly load: Meter; readonly x: number; readonly y: number }) {
+function Load({ load: { text, filled }, x, y }: { readonly load: LoadMeter; readonly x: number; readonly y: number }) {
   const track = { x: x - GAUGE_WIDTH / 2, y: y + 2, height: 4, rx: 2 };
   return (
     <>
@@ -142,7 +142,7 @@ function Badge(props: { readonly class: string; readonly text: string; readonly 
 
 export interface ArrowArt {
   readonly connector: Connector;
-  readonly route: Route;
+  readonly route: ArrowRoute;
   readonly isCut?: boolean;
 }
 

@@ -6,7 +6,7 @@ import { arrowId } from './figures.ts';
 import { centerRectAt, boundsOf, centerOf, inflateRect, type Point, type Rect } from '../kit/pictures/geometry.ts';
 import { frameAround, NEW_FRAME } from './layout.ts';
 import { appearanceOf } from './looks.ts';
-import type { Model, Prompt } from './model.ts';
+import type { Model, NewBoxPrompt } from './model.ts';
 import { stopFor, type Addition } from './suggestions.ts';
 
 /** About the size of a box, to center a new one on the pointer. */
@@ -21,7 +21,7 @@ export function sourceIn({ selection, current, scene }: Model): string | undefin
  * Adds a box, frame or note to the whiteboard.
  * @param where without it, the box is connected from the selected one, and the whiteboard finds it a place
  */
-export function add(model: Model, choose: Addition | (() => Addition), where?: Prompt): void {
+export function add(model: Model, choose: Addition | (() => Addition), where?: NewBoxPrompt): void {
   model.attempt(async () => {
     const addition = typeof choose === 'function' ? choose() : choose;
     const from = where ? where.from : sourceIn(model);

@@ -3,7 +3,7 @@ import type { Dot } from './api.ts';
 import { arrowsFor } from './figures.ts';
 import type { Point } from '../kit/pictures/geometry.ts';
 import type { Model } from './model.ts';
-import type { Scene } from './scene.ts';
+import type { BoardScene } from './scene.ts';
 
 /** Dots keep this far to the right, so that calls and answers pass each other. */
 const LANE = 5;
@@ -20,7 +20,7 @@ export function Dots({ model: { scene, props } }: { readonly model: Model }) {
 }
 
 /** Returns a dot's position, or undefined if no arrow joins its ends. */
-function locateDot({ connectors, routes }: Scene, { from, to, share }: Dot): Point | undefined {
+function locateDot({ connectors, routes }: BoardScene, { from, to, share }: Dot): Point | undefined {
   const along = (ids: readonly string[]): Point[] =>
     ids.flatMap((id) => {
       const { points } = routes.value.get(id)!;

@@ -1,7 +1,7 @@
 /** Turns the scene into React Flow's nodes and edges. What hasn't changed stays the same object, and isn't drawn again. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { Handle, NodeResizer, Position, type Edge, type EdgeProps, type Node, type NodeProps } from '@xyflow/react';
-import type { Hop } from './api.ts';
+import type { BoardHop } from './api.ts';
 import { ArrowLine, type ArrowArt } from './art.tsx';
 import { drop, resize } from './commands.ts';
 import { boxTitle } from '../drawing/names.ts';
@@ -129,7 +129,7 @@ export function createElements(model: Model, prefix: string) {
   );
 
   // A request may travel against the direction in which an arrow was drawn.
-  const against = ({ from, to }: Hop): string => arrowId({ from: to, to: from });
+  const against = ({ from, to }: BoardHop): string => arrowId({ from: to, to: from });
   const litArrows = computed(
     () =>
       new Set(props.value.highlight?.hops?.flatMap((hop) => [...arrowsFor(hop, scene.connectors.value), against(hop)])),

@@ -2,7 +2,7 @@
 import type { FrameRole } from '../../src/shared/contract/design/board.ts';
 import type { BoxView, DrawingView } from '../../src/shared/contract/design/design.ts';
 import { boxTitle } from '../drawing/names.ts';
-import type { Hop } from './api.ts';
+import type { BoardHop } from './api.ts';
 import type { Size } from '../kit/pictures/geometry.ts';
 import { INTERIOR_WIDTH, type InteriorRoom } from './interior-layout.ts';
 import { appearanceOf } from './looks.ts';
@@ -43,7 +43,7 @@ export interface FrameFigure extends Common {
 
 export type Figure = BoxFigure | NoteFigure | FrameFigure;
 
-export interface Connector extends Hop {
+export interface Connector extends BoardHop {
   readonly id: string;
   /** The words of its label, which can be edited. */
   readonly text: string;
@@ -72,10 +72,10 @@ const NARROWEST = 80;
 const NARROWEST_WITH_LOAD = 84;
 const LINE_ROOM = { name: 96, facts: 116, label: 72, note: 190 };
 
-export const arrowId = ({ from, to }: Hop): string => `${from} → ${to}`;
+export const arrowId = ({ from, to }: BoardHop): string => `${from} → ${to}`;
 
 /** The ids of the arrows that show a hop: its own, or the two around a box that a run skips, such as DNS. */
-export function arrowsFor({ from, to }: Hop, connectors: readonly Connector[]): readonly string[] {
+export function arrowsFor({ from, to }: BoardHop, connectors: readonly Connector[]): readonly string[] {
   const leaving = connectors.filter((each) => each.from === from);
   if (leaving.some((each) => each.to === to)) return [arrowId({ from, to })];
   const first = leaving.find(({ to: via }) => connectors.some((each) => each.from === via && each.to === to));
@@ -83,7 +83,7 @@ export function arrowsFor({ from, to }: Hop, connectors: readonly Connector[]): 
 }
 
 export function sumRatesByArrow(
-  flows: readonly (Hop & { readonly rate: number })[],
+  flows: readonly (BoardHop & { readonly rate: number })[],
   connectors: readonly Connector[],
 ): ReadonlyMap<string, number> {
   const rates = new Map(connectors.map(({ id }) => [id, 0]));

@@ -1,5 +1,5 @@
 /** Shows what an import wasn't sure of, with one click to correct each item, until the user confirms the import. */
-import type { Check } from '../../src/shared/contract/design/board.ts';
+import type { ImportDoubt } from '../../src/shared/contract/design/board.ts';
 import type { SingleEdit } from '../../src/shared/contract/design/design.ts';
 import { edit } from './commands.ts';
 import { arrowId } from './figures.ts';
@@ -46,7 +46,7 @@ export function ImportReview({ model }: { readonly model: Model }) {
   );
 }
 
-function Item({ model, check }: { readonly model: Model; readonly check: Check }) {
+function Item({ model, check }: { readonly model: Model; readonly check: ImportDoubt }) {
   const point = (): void => void (model.pointedAt.value = subjectOf(check));
   const leave = (): void => void (model.pointedAt.value = undefined);
   const correct = ({ edits, renames }: Correction): void =>
@@ -75,12 +75,12 @@ function Item({ model, check }: { readonly model: Model; readonly check: Check }
 }
 
 /** The id of the figure or the arrow that is in doubt. */
-export function subjectOf({ about, ids }: Check): string | undefined {
+export function subjectOf({ about, ids }: ImportDoubt): string | undefined {
   if (about === 'arrow' || about === 'label') return arrowId({ from: ids[0]!, to: ids[1]! });
   return about === 'note' ? ids.find((id) => id.startsWith('note ')) : ids[0];
 }
 
-function listCorrections(model: Model, check: Check): readonly Correction[] {
+function listCorrections(model: Model, check: ImportDoubt): readonly Correction[] {
   const [from = '', to = ''] = check.ids;
   const id = subjectOf(check) ?? '';
   const keep: Correction = { label: 'Keep', edits: [] };

@@ -1,6 +1,6 @@
 /** Gives every figure a place: the stored one, or else one from dagre, or a free one beside its neighbors. */
 import { Graph, layout } from '@dagrejs/dagre';
-import type { Place } from '../../src/shared/contract/design/board.ts';
+import type { BoardPosition } from '../../src/shared/contract/design/board.ts';
 import { TITLE_HEIGHT, type Connector, type Figure, type Figures } from './figures.ts';
 import {
   centerRectAt,
@@ -9,7 +9,7 @@ import {
   inflateRect,
   sharedArea,
   orientRect,
-  type Axis,
+  type MainAxis,
   type Point,
   type Rect,
   type Rects,
@@ -78,7 +78,7 @@ function findStem({ figures, connectors }: Figures): readonly Figure[] {
 }
 
 /** Places boxes one after the other along an axis, with room for the labels between them. */
-function stackFigures(stem: readonly Figure[], connectors: readonly Connector[], axis: Axis): Rects {
+function stackFigures(stem: readonly Figure[], connectors: readonly Connector[], axis: MainAxis): Rects {
   let x = 0;
   return new Map(
     stem.map((figure) => {
@@ -144,7 +144,7 @@ export function zoomFor(rects: Rects, room: Size): number {
   return Math.min(1, room.width / width, room.height / height);
 }
 
-export function placeFigures(drawn: Figures, places: readonly Place[]): Rects {
+export function placeFigures(drawn: Figures, places: readonly BoardPosition[]): Rects {
   const { figures, connectors } = drawn;
   const rects = new Map<string, Rect>();
   for (const figure of figures) {
@@ -170,8 +170,8 @@ export function placeFigures(drawn: Figures, places: readonly Place[]): Rects {
 }
 
 /** The axis along which more arrows have room between their boxes. */
-export function axisOf({ connectors }: Figures, rects: Rects): Axis {
-  const forward = (axis: Axis): number =>
+export function axisOf({ connectors }: Figures, rects: Rects): MainAxis {
+  const forward = (axis: MainAxis): number =>
     connectors.filter(({ from, to }) => {
       const [start, end] = [rects.get(from), rects.get(to)].map((rect) => rect && orientRect(rect, axis));
       return start && end && end.x >= start.x + start.width;

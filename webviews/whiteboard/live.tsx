@@ -3,7 +3,7 @@ import { computed, useComputed } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
 import { derived } from '../kit/panel/parts.ts';
 import type { BoxLoad } from './api.ts';
-import { FigureShape, meterOf, type ArrowArt, type FigureArt, type Meter } from './art.tsx';
+import { FigureShape, meterOf, type ArrowArt, type FigureArt, type LoadMeter } from './art.tsx';
 import type { Size } from '../kit/pictures/geometry.ts';
 import type { Model } from './model.ts';
 
@@ -34,7 +34,8 @@ function liveMeter(model: Model, id: string) {
   const filled = computed(() => now.value?.filled ?? 0);
   const rest = derived(() => now.value && { ...now.value, text: '', filled: now.value.filled === null ? null : 0 });
   return computed(
-    (): Meter | undefined => rest.value && { ...rest.value, text, filled: rest.value.filled === null ? null : filled },
+    (): LoadMeter | undefined =>
+      rest.value && { ...rest.value, text, filled: rest.value.filled === null ? null : filled },
   );
 }
 

@@ -25,11 +25,11 @@ import {
   Zap,
   type LucideIcon,
 } from 'lucide-preact';
-import { SHAPES, type Shape } from './shapes.ts';
+import { SHAPES, type BoxShape } from './shapes.ts';
 
 export interface Look {
   readonly icon: LucideIcon;
-  readonly shape: Shape;
+  readonly shape: BoxShape;
   /** The family of the kind, which decides a box's color. */
   readonly family: 'people' | 'edge' | 'compute' | 'outside' | 'cache' | 'store' | 'messages' | 'none';
   /** The settings that selecting it shows. `shardKey` stands for the key. */

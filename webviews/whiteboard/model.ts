@@ -1,6 +1,6 @@
 /** What the parts of the whiteboard share: the drawing, the selection, and the way to change the text. */
 import { batch, computed, signal } from '@preact/signals';
-import type { DrawingView, Edit, SingleEdit } from '../../src/shared/contract/design/design.ts';
+import type { DrawingView, DesignEdit, SingleEdit } from '../../src/shared/contract/design/design.ts';
 import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
 import { derived, splitIntoSignals } from '../kit/panel/parts.ts';
 import type { Action, WhiteboardProps } from './api.ts';
@@ -16,7 +16,7 @@ import { createView } from './view.ts';
 export type Typing = { readonly id: string } | { readonly noteAt: Point };
 
 /** The field that adds a box at a point of the canvas. */
-export interface Prompt {
+export interface NewBoxPrompt {
   readonly at: Point;
   readonly from?: string | undefined;
 }
@@ -90,7 +90,7 @@ export function createModel(first: WhiteboardProps) {
     queue = result.catch(() => {});
     return result;
   };
-  const send = async (edit: Edit, note: (text: string) => void): Promise<DrawingView> => {
+  const send = async (edit: DesignEdit, note: (text: string) => void): Promise<DrawingView> => {
     isSending = true;
     try {
       const drawn = await props.value.apply!(edit);
@@ -124,7 +124,7 @@ export function createModel(first: WhiteboardProps) {
     /** The figure or the arrow whose item in the review of an import is under the pointer or has the focus. */
     pointedAt: signal<string | undefined>(undefined),
     typing: signal<Typing | null>(null),
-    prompt: signal<Prompt | null>(null),
+    prompt: signal<NewBoxPrompt | null>(null),
     menu: signal<OpenMenu | null>(null),
     /** The latest message for screen readers. */
     announcement: signal(''),

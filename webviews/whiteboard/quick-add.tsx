@@ -9,7 +9,7 @@ import { kindTitle } from '../drawing/names.ts';
 import { shortcutKey } from '../kit/accessibility/modifier.ts';
 import { commandOf } from './keys.ts';
 import { appearanceOf } from './looks.ts';
-import type { Model, Prompt } from './model.ts';
+import type { Model, NewBoxPrompt } from './model.ts';
 import { listSuggestions, type Addition } from './suggestions.ts';
 import { useId } from './ids.ts';
 
@@ -18,7 +18,7 @@ interface QuickAddProps {
   readonly words: Signal<string>;
   readonly field: Ref<HTMLInputElement>;
   /** The prompt is given for the field that opens on the canvas. */
-  readonly prompt?: Prompt;
+  readonly prompt?: NewBoxPrompt;
 }
 
 export function QuickAdd({ model, words, field, prompt }: QuickAddProps) {

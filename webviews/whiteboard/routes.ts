@@ -20,14 +20,14 @@ import {
   sharedArea,
   clipSegment,
   orientRect,
-  type Axis,
+  type MainAxis,
   type Point,
   type Rect,
   type Rects,
 } from '../kit/pictures/geometry.ts';
 import { placeLabel } from '../kit/pictures/labels.ts';
 
-export interface Route {
+export interface ArrowRoute {
   /** The arrow's line and head are SVG paths. */
   readonly line: string;
   readonly head: string;
@@ -38,7 +38,7 @@ export interface Route {
 /** How an arrow runs, in coordinates that are turned so that it leaves and arrives horizontally. */
 interface Plan {
   readonly connector: Connector;
-  readonly axis: Axis;
+  readonly axis: MainAxis;
   readonly direction: 1 | -1;
   readonly from: Rect;
   readonly to: Rect;
@@ -69,9 +69,9 @@ const LABEL_COST = { overBox: 4, nearOtherArrow: 40, atEnd: 60 };
 export function routeConnectors(
   connectors: readonly Connector[],
   boxes: Rects,
-  flow: Axis,
+  flow: MainAxis,
   { isDraft = false } = {},
-): ReadonlyMap<string, Route> {
+): ReadonlyMap<string, ArrowRoute> {
   const plans: Plan[] = [];
   for (const connector of connectors) plans.push(planRoute(asDrawn(connector), boxes, flow, plans));
   const offsets = assignPorts(plans);
@@ -111,7 +111,7 @@ function asDrawn(connector: Connector): Connector {
   return connector.pointsBack ? { ...connector, from: connector.to, to: connector.from } : connector;
 }
 
-function planRoute(connector: Connector, boxes: Rects, flow: Axis, earlier: readonly Plan[]): Plan {
+function planRoute(connector: Connector, boxes: Rects, flow: MainAxis, earlier: readonly Plan[]): Plan {
   const ends = [boxes.get(connector.from)!, boxes.get(connector.to)!] as const;
   const area = inflateRect(boundsOf(ends), SURROUNDINGS);
   const others = [...boxes.values()].filter((box) => sharedArea(box, area) > 0 && !ends.includes(box));

@@ -1,6 +1,6 @@
 /** Where everything is right now: the drawing's figures, their places, and the routes between them. */
 import { computed, signal, type ReadonlySignal } from '@preact/signals';
-import type { Place } from '../../src/shared/contract/design/board.ts';
+import type { BoardPosition } from '../../src/shared/contract/design/board.ts';
 import type { DrawingView } from '../../src/shared/contract/design/design.ts';
 import { derived } from '../kit/panel/parts.ts';
 import { buildFigures, type Figure } from './figures.ts';
@@ -33,7 +33,7 @@ import type { Ruler } from '../kit/pictures/text.ts';
 /** Below this zoom, names are less than 9 px high. */
 const SPRAWLING = 0.65;
 
-export type Scene = ReturnType<typeof createScene>;
+export type BoardScene = ReturnType<typeof createScene>;
 
 export function createScene(
   drawing: ReadonlySignal<DrawingView>,
@@ -137,7 +137,7 @@ export function createScene(
           ids.has(id) || (home !== null && listEnclosingFrames(figures.value, id).some((each) => ids.has(each))),
       ),
     /** Returns the places of everything, as the text stores them. */
-    places: (): Place[] =>
+    places: (): BoardPosition[] =>
       figures.value.map(({ id, type }) => {
         const { x, y, width, height } = rects.value.get(id)!;
         return { id, x, y, ...(type === 'frame' && { size: { width, height } }) };

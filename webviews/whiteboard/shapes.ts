@@ -1,6 +1,6 @@
 /** The outlines of boxes, as SVG paths for a width and a height. */
 
-export interface Shape {
+export interface BoxShape {
   readonly outline: (w: number, h: number) => string;
   /** Lines inside the outline. */
   readonly detail?: (w: number, h: number) => string;
@@ -93,4 +93,4 @@ export const SHAPES = {
       `M0 2Q${w / 4} 10 ${w / 2} 2T${w} 2V${h - 2}Q${0.75 * w} ${h - 10} ${w / 2} ${h - 2}T0 ${h - 2}Z`,
     top: 3,
   },
-} as const satisfies Record<string, Shape>;
+} as const satisfies Record<string, BoxShape>;

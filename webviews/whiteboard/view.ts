@@ -11,7 +11,7 @@ import {
   type Point,
   type Rect,
 } from '../kit/pictures/geometry.ts';
-import type { Scene } from './scene.ts';
+import type { BoardScene } from './scene.ts';
 
 export const ZOOM = { least: 0.1, most: 2.5, step: 1.25 };
 const MARGIN = 10;
@@ -24,7 +24,7 @@ const BADGE = 16;
 
 type Flow = Pick<ReactFlowInstance, 'getViewport' | 'setViewport' | 'screenToFlowPosition' | 'flowToScreenPosition'>;
 
-export function createView(scene: Scene, fillsCanvas = false) {
+export function createView(scene: BoardScene, fillsCanvas = false) {
   const attached = signal<{ readonly flow: Flow; readonly element: HTMLElement } | null>(null);
   let followsDrawing = true;
   /** The boxes that have to be legible, even if others are then out of sight. */

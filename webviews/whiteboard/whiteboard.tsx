@@ -9,7 +9,7 @@ import { edit, tidyUp } from './commands.ts';
 import { ImportReview } from './import-review.tsx';
 import { Inspector } from './inspector.tsx';
 import { SHORTCUTS } from './keys.ts';
-import type { Model, Prompt } from './model.ts';
+import type { Model, NewBoxPrompt } from './model.ts';
 import { ProductQuestion } from './product-question.tsx';
 import { QuickAdd } from './quick-add.tsx';
 import { Tools, Zoom } from './toolbar.tsx';
@@ -124,7 +124,7 @@ function Help() {
   );
 }
 
-function PromptField({ model, prompt }: { readonly model: Model; readonly prompt: Prompt }) {
+function PromptField({ model, prompt }: { readonly model: Model; readonly prompt: NewBoxPrompt }) {
   const words = useSignal('');
   const field = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => field.current!.focus({ preventScroll: true }), []);

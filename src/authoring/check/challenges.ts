@@ -1,7 +1,7 @@
 /** Grades a scenario's loads and incidents as we grade exercises: wrong answers have to break, and right ones to hold. */
 import { AS_DRAWN } from '../../shared/contract/design/challenge.ts';
 import type { Estimate } from '../../course/pack/model.ts';
-import { checkEstimates, type Quantity } from '../../course/practice/estimates.ts';
+import { checkEstimates, type EstimatedQuantity } from '../../course/practice/estimates.ts';
 import {
   isRunChallenge,
   variantsOf,
@@ -14,8 +14,8 @@ import type { Conclusion, Result } from '../../design/checks/check.ts';
 import { withAmounts } from './amounts.ts';
 import { playBlindly } from './blind-play.ts';
 import { findUnfairness } from './fairness.ts';
-import type { Place, QuestionSource } from './question-sources.ts';
-import type { Report } from './report.ts';
+import type { QuestionLocation, QuestionSource } from './question-sources.ts';
+import type { ReportProblem } from './report.ts';
 
 const SOLUTION = 'The solution';
 
@@ -26,7 +26,7 @@ export interface ChallengeCase {
   readonly expected: Conclusion['outcome'];
 }
 
-export interface PackChallenge extends Place {
+export interface PackChallenge extends QuestionLocation {
   readonly challenge: RunChallenge;
   readonly cases: readonly ChallengeCase[];
   /** The lowest and the highest answer that its estimate accepts. Empty if it has none. */
@@ -49,7 +49,7 @@ export function challengesIn({ question, placeOf }: QuestionSource): readonly Pa
 }
 
 function acceptedFor({ estimate }: RunChallenge, estimates: readonly Estimate[]): readonly number[] {
-  const expected = new Map<string, Quantity>();
+  const expected = new Map<string, EstimatedQuantity>();
   checkEstimates(estimates, [], expected);
   return estimates.flatMap(({ id, within }) =>
     id === estimate ? within.map((factor) => factor * expected.get(id)!.value) : [],
@@ -86,7 +86,12 @@ function scaled(input: ChallengeInput): ChallengeInput {
 type Pool = Pick<DesignPool, 'assess'>;
 
 /** Plays a challenge's cases, and reports each unexpected outcome. The built-in course has no warnings. */
-export async function checkChallenge(packed: PackChallenge, pool: Pool, report: Report, warn: Report): Promise<void> {
+export async function checkChallenge(
+  packed: PackChallenge,
+  pool: Pool,
+  report: ReportProblem,
+  warn: ReportProblem,
+): Promise<void> {
   const { challenge, cases, accepted, file, at } = packed;
   // A stopped pool has no result, which is no reason for a warning.
   const holds = async (input: ChallengeInput): Promise<boolean> =>
@@ -112,7 +117,7 @@ export async function checkChallenge(packed: PackChallenge, pool: Pool, report: 
 }
 
 /** Warns of an incident that guessing passes. */
-async function checkBlindPlay({ challenge, file, at }: PackChallenge, pool: Pool, warn: Report): Promise<void> {
+async function checkBlindPlay({ challenge, file, at }: PackChallenge, pool: Pool, warn: ReportProblem): Promise<void> {
   const holds = async (input: ChallengeInput): Promise<boolean> => (await play(input, pool))?.outcome === 'held';
   for (const hasMechanisms of [false, true]) {
     const { tries, held, isGuessable } = await playBlindly(challenge, hasMechanisms, holds);

@@ -39,16 +39,16 @@ import type { Scene } from '../../engine/scene/scene.ts';
 import { checkInstructions } from './instructions.ts';
 import { checksOfLabels } from './labels.ts';
 import { checkTranslations } from './language-files.ts';
-import { belongsTo, type Part } from './part.ts';
+import { belongsTo, type CheckedPart } from './part.ts';
 import { checkPictures } from './pictures.ts';
 import { readDesignSources, firstLineOf, readSketches } from './question-sources.ts';
 import { checksOfPlaygrounds } from './playgrounds.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 import { checkRound } from './rounds.ts';
-import { loadPart, loadWhole, type Scope } from './scope.ts';
+import { loadPart, loadWhole, type CheckScope } from './scope.ts';
 import { scenariosOfSimulation } from './simulations.ts';
 import { checksOfSimulators } from './simulators.ts';
-import { carryOutAll, checkWords, compileAll, type PackScenario, type Subject } from './scenarios.ts';
+import { carryOutAll, checkWords, compileAll, type PackScenario, type CompiledScenario } from './scenarios.ts';
 
 /** Programs to start, with the names of their bundles in `dist/`. */
 export interface Scripts {
@@ -67,7 +67,7 @@ export interface CheckOptions {
   /** Reads the built-in course, which the pack may refer to. */
   readonly builtIn?: () => Promise<PackResult>;
   /** Limits the check to one topic or exercise. Nothing else is compiled or run. */
-  readonly only?: Part;
+  readonly only?: CheckedPart;
   /** How many runs to carry out at the same time. One per core by default. */
   readonly jobs?: number;
   /** Multiplies the time limits of exercises, for slow machines. */
@@ -89,7 +89,7 @@ export interface CheckOptions {
   /** Picks the designs and the drills of questions that are run. All of them by default; the others are only read. */
   readonly chooseDesigns?: <Design>(designs: readonly Design[]) => readonly Design[];
   /** Picks the scenes whose controls, puzzles and labels are tried. All of them by default; the others are only run. */
-  readonly chooseScenes?: (scenes: readonly Subject[]) => readonly Subject[];
+  readonly chooseScenes?: (scenes: readonly CompiledScenario[]) => readonly CompiledScenario[];
   /** Picks the simulators whose experiments are played. All of them by default; the others are only compiled. */
   readonly chooseSimulators?: (simulators: readonly Simulator[]) => readonly Simulator[];
   /** Stops the check. The result then has the problems found so far. */
@@ -109,9 +109,9 @@ export async function checkPack(files: PackFiles, options: CheckOptions): Promis
   const { scope, problems: found } = await watchLoading(loading, options.onSlowLoading);
   if (!scope) return found;
   const problems = [...found];
-  const report: Report = (file, { line, column }, message, remedy) =>
+  const report: ReportProblem = (file, { line, column }, message, remedy) =>
     void problems.push({ packRoot: files.root, file, line, column, message, remedy });
-  const warn: Report = (file, { line, column }, message, remedy) =>
+  const warn: ReportProblem = (file, { line, column }, message, remedy) =>
     void problems.push({ packRoot: files.root, file, line, column, message, remedy, isWarning: true });
   const unreadable = await findUnreadableFiles(files, only);
   for (const { file, message } of unreadable) {
@@ -129,7 +129,7 @@ const TEXT = /\.(dsim|go|java|json|md|patch|py|ts|yaml)$/;
  */
 async function findUnreadableFiles(
   files: PackFiles,
-  only: Part | undefined,
+  only: CheckedPart | undefined,
 ): Promise<{ readonly file: string; readonly message: string }[]> {
   const isNeeded = (file: string): boolean =>
     TEXT.test(file) && isPartOfFormat(file) && (!only || belongsTo(only, file));
@@ -147,7 +147,7 @@ async function findUnreadableFiles(
 
 async function run(
   files: PackFiles,
-  { pack, isWhole, topics, exercises }: Scope,
+  { pack, isWhole, topics, exercises }: CheckScope,
   {
     scripts,
     jobs = availableParallelism(),
@@ -165,8 +165,8 @@ async function run(
     signal = new AbortController().signal,
     onProgress,
   }: CheckOptions,
-  report: Report,
-  warn: Report,
+  report: ReportProblem,
+  warn: ReportProblem,
 ): Promise<void> {
   const lessons = await Promise.all(topics.map((topic) => collectContent(files, topic, report)));
   const whole = isWhole ? pack : undefined;
@@ -262,7 +262,11 @@ interface Content {
   readonly drills: readonly PackDrill[];
 }
 
-async function collectContent(files: PackFiles, topic: DistributedSystemsTopic, report: Report): Promise<Content> {
+async function collectContent(
+  files: PackFiles,
+  topic: DistributedSystemsTopic,
+  report: ReportProblem,
+): Promise<Content> {
   const { lesson } = topic;
   const read = (file: string): Promise<string> => readText(files, file, LARGEST_FILE);
   const rendered =
@@ -350,7 +354,7 @@ async function checkDiagrams(
   diagrams: readonly Diagram[],
   script: string,
   onDone: () => void,
-  report: Report,
+  report: ReportProblem,
 ): Promise<void> {
   if (diagrams.length === 0) return;
   const parse = await loadDiagramParser(script);

@@ -18,14 +18,14 @@ import { readText, type PackFiles } from '../../course/pack/files/files.ts';
 import type { Pack } from '../../course/pack/model.ts';
 import { parseYaml } from '../../course/pack/documents/yaml-document.ts';
 import { LARGEST_FILE } from '../../course/grader/exercise-files.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 
 /** How many times as long as the shortest approach the longest may be. */
 const MAX_SPREAD = 1.6;
 /** How many combinations of a dive's numbers are tried. */
 const MAX_VARIANTS = 200;
 
-export interface Giveaway {
+export interface DiveGiveaway {
   readonly list: 'approaches' | 'probes';
   readonly id: string;
   readonly message: string;
@@ -33,7 +33,7 @@ export interface Giveaway {
 }
 
 /** Lengths and numbers depend on the blanks, so each dive is checked as each question fills it in. */
-export async function checkDeepDives(files: PackFiles, pack: Pack, report: Report): Promise<void> {
+export async function checkDeepDives(files: PackFiles, pack: Pack, report: ReportProblem): Promise<void> {
   const questions = pack.modules.flatMap(({ topics }) => topics.flatMap((topic) => topic.questions));
   const found = questions.flatMap((question) =>
     buildDives(pack, question).flatMap((dive) => findFlaws(dive).map((giveaway) => ({ dive, question, ...giveaway }))),
@@ -53,7 +53,7 @@ export async function checkDeepDives(files: PackFiles, pack: Pack, report: Repor
 }
 
 /** The giveaways with the written numbers, and what goes wrong with those that a retake can draw. */
-export function findFlaws(dive: Dive): Giveaway[] {
+export function findFlaws(dive: Dive): DiveGiveaway[] {
   let combinations: Numbers[] = [{}];
   for (const [name, values] of Object.entries(dive.vary))
     combinations = combinations
@@ -63,10 +63,10 @@ export function findFlaws(dive: Dive): Giveaway[] {
   return [...findGiveaways(dive), ...varied.flatMap((numbers) => flawsOfVariant(dive, numbers))];
 }
 
-function flawsOfVariant(dive: Dive, numbers: Numbers): Giveaway[] {
+function flawsOfVariant(dive: Dive, numbers: Numbers): DiveGiveaway[] {
   const values = Object.entries(numbers).map(([name, value]) => `${name} = ${value}`);
   const remedy = `Change "vary", which allows ${values.join(', ')}.`;
-  const flaw = (id: string, message: string): Giveaway => ({ list: 'approaches', id, message, remedy });
+  const flaw = (id: string, message: string): DiveGiveaway => ({ list: 'approaches', id, message, remedy });
   const variant = buildDiveVariant(dive, numbers);
   if (!variant) return [flaw(dive.approaches[0]!.id, 'a formula has no positive result.')];
   return [
@@ -75,7 +75,7 @@ function flawsOfVariant(dive: Dive, numbers: Numbers): Giveaway[] {
   ];
 }
 
-export function findGiveaways({ approaches }: Dive): Giveaway[] {
+export function findGiveaways({ approaches }: Dive): DiveGiveaway[] {
   const says = approaches.map((approach) => approach.says);
   const longest = approaches.find((approach) => says.every((other) => other.length <= approach.says.length))!;
   return [
@@ -84,7 +84,7 @@ export function findGiveaways({ approaches }: Dive): Giveaway[] {
   ];
 }
 
-function giveawaysOfProbe(probe: Probe): Giveaway[] {
+function giveawaysOfProbe(probe: Probe): DiveGiveaway[] {
   const { id } = probe;
   if (probe.kind !== 'number') return [];
   const printed = numeralsIn(`${probe.ask} ${probe.hint}`);
@@ -98,7 +98,7 @@ function isUneven(texts: readonly string[]): boolean {
   return Math.max(...lengths) > MAX_SPREAD * Math.min(...lengths);
 }
 
-function uneven(id: string): Giveaway {
+function uneven(id: string): DiveGiveaway {
   const remedy = `Keep the longest within ${MAX_SPREAD} times the shortest.`;
   return { list: 'approaches', id, message: 'the approaches differ too much in length.', remedy };
 }

@@ -15,20 +15,20 @@ import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
 import { assess } from '../../design/checks/assess.ts';
 import { PATHS, TRYOUT } from '../../design/checks/check.ts';
 import { challengesIn, checkChallenge, type PackChallenge } from './challenges.ts';
-import type { Place, QuestionSource } from './question-sources.ts';
-import type { Report } from './report.ts';
+import type { QuestionLocation, QuestionSource } from './question-sources.ts';
+import type { ReportProblem } from './report.ts';
 
-export interface PackDesign extends QuestionDesign, Place {
+export interface PackDesign extends QuestionDesign, QuestionLocation {
   readonly conditions: Conditions;
   /** The question's challenges, if this design is its solution. */
   readonly challenges?: readonly PackChallenge[];
 }
 
 /** Collects a question's designs. If a design or its conditions can't be read, it is reported and left out. */
-export function collectDesigns({ question, placeOf }: QuestionSource, report: Report): readonly PackDesign[] {
+export function collectDesigns({ question, placeOf }: QuestionSource, report: ReportProblem): readonly PackDesign[] {
   const conditions = conditionsOf(question);
   if (!conditions || !('turns' in question)) return [];
-  const isReadable = (text: string, under: Conditions, { file, at }: Place): boolean => {
+  const isReadable = (text: string, under: Conditions, { file, at }: QuestionLocation): boolean => {
     const flaws = findFlaws(text, under);
     for (const flaw of flaws) report(file, at, flaw, 'Correct the design or the conditions.');
     return flaws.length === 0;
@@ -77,7 +77,7 @@ function findFlaws(text: string, conditions: Conditions): readonly string[] {
 export async function checkDesign(
   { text, conditions, mistake, challenges = [], file, at }: PackDesign,
   pool: DesignPool,
-  report: Report,
+  report: ReportProblem,
   warn = report,
 ): Promise<void> {
   for (const challenge of challenges) await checkChallenge(challenge, pool, report, warn);

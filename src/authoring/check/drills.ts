@@ -3,7 +3,7 @@ import { tryDesign, type Assessor } from '../../course/drills/trial.ts';
 import type { DrillContent } from '../../course/pack/design-drills/drill.ts';
 import { playSchedule } from '../../design/flow/play/schedule.ts';
 import type { QuestionSource } from './question-sources.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 
 export interface PackDrill {
   readonly drill: DrillContent;
@@ -21,14 +21,18 @@ export function listPackDrills({ question, placeOf }: QuestionSource): readonly 
 export function checkDrillLesson(
   { drill: { lesson }, placeOf }: PackDrill,
   topicIds: readonly string[],
-  report: Report,
+  report: ReportProblem,
 ): void {
   if (lesson === undefined || topicIds.includes(lesson)) return;
   const { file, at } = placeOf('lesson');
   report(file, at, `There is no topic "${lesson}" in this pack.`, 'Name the topic whose lesson teaches the problem.');
 }
 
-export async function checkDesignDrill({ drill, placeOf }: PackDrill, pool: Assessor, report: Report): Promise<void> {
+export async function checkDesignDrill(
+  { drill, placeOf }: PackDrill,
+  pool: Assessor,
+  report: ReportProblem,
+): Promise<void> {
   const flaw = await findFlawOfGiven(drill, pool);
   if (flaw !== undefined) {
     const { file, at } = placeOf('given');

@@ -1,6 +1,7 @@
 /** Grades the graders: the solution passes, the starter fails, and each mutant fails the case that it names. */
+import type { TextPosition } from '../../shared/util/text-positions.ts';
 import { parseJson } from '../../course/pack/documents/json-document.ts';
-import { FILE_START, type DataPath, type Position } from '../../course/pack/documents/document.ts';
+import { FILE_START, type DataPath } from '../../course/pack/documents/document.ts';
 import { joinPath, readText } from '../../course/pack/files/files.ts';
 import { ALTERNATIVE, SHARED_TESTS, STEPS } from '../../course/pack/exercises/folders.ts';
 import { stepsOf } from '../../course/pack/exercises/steps.ts';
@@ -10,12 +11,12 @@ import { TESTS_ENTRY } from '../../course/grader/messages.ts';
 import { detailsOf, failsCheck } from '../../course/grader/story.ts';
 import type { CaseResult, GradeOptions, GradeRequest, SourceFile, Verdict } from '../../course/grader/verdict.ts';
 import { checkMarks } from './gaps/harmless.ts';
-import type { Grading } from './grading.ts';
+import type { GradingTools } from './grading.ts';
 import type { Translation } from './language-files.ts';
 import { CheckedLanguage } from './languages.ts';
 import { readPatchedSolution, readSources, replacesFile, readMutantSources, readVariantSources } from './mutants.ts';
 import { PatchFault } from './patch.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 import { findFailureInShrunkRun } from './shrunk-runs.ts';
 import { findUnknownOptions } from './simulate-options.ts';
 import { tryToFailCase } from './toothless.ts';
@@ -25,7 +26,7 @@ import { checkVariants } from './variants.ts';
 export type ExerciseCheck = () => Promise<void>;
 
 /** The programs to grade besides the solution and the starter. */
-export interface Tried {
+export interface ProgramsToGrade {
   readonly mutants: readonly Mutant[];
   /** The numbers of the steps whose programs are graded. */
   readonly steps: readonly number[];
@@ -44,9 +45,9 @@ export function patchOfStep({ folder }: Exercise, number: number): string {
 
 export function checksOfExercise(
   exercise: Exercise,
-  grading: Grading,
-  report: Report,
-  { mutants, steps, alternative, translations, cases }: Tried,
+  grading: GradingTools,
+  report: ReportProblem,
+  { mutants, steps, alternative, translations, cases }: ProgramsToGrade,
 ): readonly ExerciseCheck[] {
   const checked = new CheckedExercise(exercise, grading, report);
   const inLanguages = translations.map(
@@ -81,12 +82,12 @@ type OwnRequest = Pick<GradeRequest, 'sources'> & Partial<GradeRequest>;
 
 class CheckedExercise {
   private readonly exercise: Exercise;
-  private readonly grading: Grading;
-  private readonly report: Report;
+  private readonly grading: GradingTools;
+  private readonly report: ReportProblem;
   private request: Promise<ExerciseToGrade> | undefined;
   private solutionVerdict: Promise<Verdict> | undefined;
 
-  constructor(exercise: Exercise, grading: Grading, report: Report) {
+  constructor(exercise: Exercise, grading: GradingTools, report: ReportProblem) {
     this.exercise = exercise;
     this.grading = grading;
     this.report = report;
@@ -353,7 +354,7 @@ class CheckedExercise {
     );
   }
 
-  private tellIn(file: string, at: Position, message: string, remedy: string, report = this.report): void {
+  private tellIn(file: string, at: TextPosition, message: string, remedy: string, report = this.report): void {
     if (!this.grading.signal.aborted) report(this.pathInPack(file), at, message, remedy);
   }
 

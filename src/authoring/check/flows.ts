@@ -10,9 +10,9 @@ import { operationsIn } from '../../design/flow/task-view.ts';
 import { assess } from '../../design/checks/assess.ts';
 import { FLOWS } from '../../design/checks/check.ts';
 import type { QuestionSource } from './question-sources.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 
-export function checkFlows({ question, placeOf }: QuestionSource, report: Report): void {
+export function checkFlows({ question, placeOf }: QuestionSource, report: ReportProblem): void {
   if (question.kind === 'flow') return checkFlowQuestion(question, placeOf, report);
   if (!('turns' in question) || !question.conditions?.flow || question.design === undefined) return;
   const { design, mistakes } = question;
@@ -46,7 +46,7 @@ export function checkFlows({ question, placeOf }: QuestionSource, report: Report
 function checkPlainWords(
   { given = '', plain }: IntendedEffect,
   placeOf: QuestionSource['placeOf'],
-  report: Report,
+  report: ReportProblem,
 ): void {
   if (!plain) return;
   const [names, described] = [operationsIn(given).map(({ name }) => name), Object.keys(plain.operations)];
@@ -57,7 +57,7 @@ function checkPlainWords(
     report(file, at, `There is no operation "${name}" in "given".`, 'Correct the name, or remove it.');
 }
 
-function checkFlowQuestion(question: FlowQuestion, placeOf: QuestionSource['placeOf'], report: Report): void {
+function checkFlowQuestion(question: FlowQuestion, placeOf: QuestionSource['placeOf'], report: ReportProblem): void {
   const complain = (member: string, message: string, remedy: string): void => {
     const { file, at } = placeOf(member);
     report(file, at, message, remedy);

@@ -1,14 +1,14 @@
 import type { Grader } from '../../course/grader/verdict.ts';
 import type { PackFiles } from '../../course/pack/files/files.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 
 /** What the checks need to grade an exercise's code. */
-export interface Grading {
+export interface GradingTools {
   readonly files: PackFiles;
   readonly grader: Grader;
   /** Multiplies the time limits of exercises. */
   readonly timeLimitFactor: number;
   /** Reports what never counts against a pack. */
-  readonly warn?: Report;
+  readonly warn?: ReportProblem;
   readonly signal: AbortSignal;
 }

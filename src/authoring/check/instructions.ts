@@ -4,13 +4,13 @@ import { joinPath, readText, type PackFiles } from '../../course/pack/files/file
 import { inspectInstructions, isInstructions } from '../../course/pack/exercises/instructions.ts';
 import type { Inventory } from '../../course/pack/files/inventory.ts';
 import type { Exercise } from '../../course/pack/model.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 
 export async function checkInstructions(
   { folder }: Exercise,
   files: PackFiles,
   inventory: Inventory,
-  warn: Report,
+  warn: ReportProblem,
 ): Promise<void> {
   for (const name of inventory.filesBelow(folder).filter(isInstructions)) {
     const file = joinPath(folder, name);

@@ -3,11 +3,11 @@ import { yieldToEventLoop } from '../../shared/os/platform.ts';
 import { groupBy } from '../../shared/util/group-by.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { findRawIds } from '../../simulation/scenario/raw-ids.ts';
-import type { Report } from './report.ts';
-import { START, type Subject } from './scenarios.ts';
+import type { ReportProblem } from './report.ts';
+import { START, type CompiledScenario } from './scenarios.ts';
 
 /** A check for each scene that has labels. */
-export function checksOfLabels(subjects: readonly Subject[], warn: Report): (() => Promise<void>)[] {
+export function checksOfLabels(subjects: readonly CompiledScenario[], warn: ReportProblem): (() => Promise<void>)[] {
   return subjects
     .filter(({ scene }) => Object.keys(scene.presentation?.labels ?? {}).length > 0 && !scene.system.program)
     .map(({ scene, claims, scenario: { file, placeOf } }) => async () => {

@@ -6,7 +6,7 @@ import type { Inventory } from '../../course/pack/files/inventory.ts';
 import type { Exercise } from '../../course/pack/model.ts';
 import { languages, type Language } from '../../course/grader/languages/language.ts';
 import { listed } from '../../shared/util/text.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 
 /** An exercise in one language. Its folder is laid out like that of the exercise itself. */
 export interface Translation {
@@ -25,7 +25,11 @@ type Tell = (file: string, message: string, remedy: string) => void;
  * Checks an exercise's files in other languages.
  * @returns the languages whose files are complete enough to run
  */
-export function checkTranslations(exercise: Exercise, inventory: Inventory, report: Report): readonly Translation[] {
+export function checkTranslations(
+  exercise: Exercise,
+  inventory: Inventory,
+  report: ReportProblem,
+): readonly Translation[] {
   return exercise.languages.flatMap((id) => {
     const folder = joinPath(exercise.folder, LANGUAGES, id);
     const below = (part: string): readonly string[] => inventory.filesBelow(joinPath(folder, part));

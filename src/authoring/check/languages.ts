@@ -1,27 +1,34 @@
 /** Grades an exercise's programs in another language, with the same demands as in TypeScript. */
-import { FILE_START, type Position } from '../../course/pack/documents/document.ts';
+import type { TextPosition } from '../../shared/util/text-positions.ts';
+import { FILE_START } from '../../course/pack/documents/document.ts';
 import { ALTERNATIVE } from '../../course/pack/exercises/folders.ts';
 import { joinPath } from '../../course/pack/files/files.ts';
 import type { Exercise, Mutant } from '../../course/pack/model.ts';
 import { readLanguageSources } from '../../course/grader/exercise-files.ts';
 import { findToolchainProblem } from '../../course/grader/languages/toolchain.ts';
 import type { GradeRequest, Location, Verdict } from '../../course/grader/verdict.ts';
-import type { Grading } from './grading.ts';
+import type { GradingTools } from './grading.ts';
 import type { Translation } from './language-files.ts';
 import { isThere, readMutantSources, readVariantSources } from './mutants.ts';
 import { PatchFault } from './patch.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 
 type Grade = (request: Pick<GradeRequest, 'sources'> & Partial<GradeRequest>) => Promise<Verdict>;
 
 export class CheckedLanguage {
   private readonly exercise: Exercise;
   private readonly translation: Translation;
-  private readonly grading: Grading;
+  private readonly grading: GradingTools;
   private readonly grade: Grade;
-  private readonly report: Report;
+  private readonly report: ReportProblem;
 
-  constructor(exercise: Exercise, translation: Translation, grading: Grading, grade: Grade, report: Report) {
+  constructor(
+    exercise: Exercise,
+    translation: Translation,
+    grading: GradingTools,
+    grade: Grade,
+    report: ReportProblem,
+  ) {
     this.exercise = exercise;
     this.translation = translation;
     this.grading = grading;
@@ -142,7 +149,7 @@ export class CheckedLanguage {
     this.tell(joinPath(part, at?.file ?? this.translation.language.entry), at ?? FILE_START, message, remedy);
   }
 
-  private tell(file: string, at: Position, message: string, remedy: string): void {
+  private tell(file: string, at: TextPosition, message: string, remedy: string): void {
     if (!this.grading.signal.aborted) this.report(joinPath(this.translation.folder, file), at, message, remedy);
   }
 }

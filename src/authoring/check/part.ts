@@ -5,7 +5,7 @@ import { listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { findNearestWord } from '../../simulation/scenario/nearest.ts';
 
-export interface Part {
+export interface CheckedPart {
   readonly topicId: string;
   /** Undefined for the whole topic. */
   readonly exerciseId?: string;
@@ -20,7 +20,7 @@ const MAX_OFFERED = 8;
  * @param id `topic`, `exercise` or `topic/exercise`. A topic goes before an exercise of the same name
  * @throws UserError that offers similar IDs
  */
-export function findPart(inventory: Inventory, id: string): Part {
+export function findPart(inventory: Inventory, id: string): CheckedPart {
   const parts = listParts(inventory);
   const exact = parts.find((part) => fullIdOf(part) === id);
   const [part, ...others] = exact ? [exact] : parts.filter(({ exerciseId }) => exerciseId === id);
@@ -37,11 +37,11 @@ export function findPart(inventory: Inventory, id: string): Part {
 }
 
 /** Whether a file's problems are the part's. */
-export function belongsTo({ folder }: Part, file: string): boolean {
+export function belongsTo({ folder }: CheckedPart, file: string): boolean {
   return [folder, SHARED_TESTS].some((each) => file.startsWith(`${each}/`));
 }
 
-function listParts(inventory: Inventory): readonly Part[] {
+function listParts(inventory: Inventory): readonly CheckedPart[] {
   return inventory.namesIn('topics').flatMap((topicId) => {
     const folder = `topics/${topicId}`;
     const exercises = inventory
@@ -51,7 +51,7 @@ function listParts(inventory: Inventory): readonly Part[] {
   });
 }
 
-function fullIdOf({ topicId, exerciseId }: Part): string {
+function fullIdOf({ topicId, exerciseId }: CheckedPart): string {
   return exerciseId === undefined ? topicId : `${topicId}/${exerciseId}`;
 }
 

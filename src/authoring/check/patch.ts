@@ -1,14 +1,15 @@
 /** Applies a patch in the unified format, as Git and diff write it, to the solution of an exercise. */
 import { applyPatch, parsePatch, type StructuredPatch } from 'diff';
-import { FILE_START, type Position } from '../../course/pack/documents/document.ts';
+import type { TextPosition } from '../../shared/util/text-positions.ts';
+import { FILE_START } from '../../course/pack/documents/document.ts';
 import type { SourceFile } from '../../course/grader/verdict.ts';
 
 /** The reason why a patch can't be applied, with the position in the patch. */
 export class PatchFault extends Error {
-  readonly at: Position;
+  readonly at: TextPosition;
   readonly remedy: string;
 
-  constructor(message: string, remedy: string, at: Position) {
+  constructor(message: string, remedy: string, at: TextPosition) {
     super(message);
     this.name = 'PatchFault';
     this.at = at;

@@ -10,9 +10,9 @@ import { pictureBlocksIn } from '../../course/pack/markdown/markdown.ts';
 import { parsePicture } from '../../course/pack/design-questions/solution-pictures.ts';
 import { viewOfDrawing } from '../../design/drawing/board/view.ts';
 import type { QuestionSource } from './question-sources.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 
-export function checkPictures({ question, placeOf }: QuestionSource, report: Report): void {
+export function checkPictures({ question, placeOf }: QuestionSource, report: ReportProblem): void {
   const blocks = pictureBlocksIn(question.solution);
   if (blocks.length === 0) return;
   const { file, at } = placeOf('solution');

@@ -4,14 +4,14 @@ import { simulationOf } from '../../simulation/catalog/registry.ts';
 import { checkBlindly } from '../../simulation/playground/blind.ts';
 import { checkPlayground } from '../../simulation/playground/check.ts';
 import { hasVariations } from '../../simulation/scenario/controls.ts';
-import type { Report } from './report.ts';
-import { START, type Subject } from './scenarios.ts';
+import type { ReportProblem } from './report.ts';
+import { START, type CompiledScenario } from './scenarios.ts';
 
 /** A check for each scene that the reader can play with, or that is listed as a puzzle. */
 export function checksOfPlaygrounds(
-  subjects: readonly Subject[],
-  report: Report,
-  warn: Report,
+  subjects: readonly CompiledScenario[],
+  report: ReportProblem,
+  warn: ReportProblem,
 ): (() => Promise<void>)[] {
   return subjects
     .filter(({ scene, scenario }) => scene.puzzle || hasVariations(scene) || scenario.listing?.isPuzzle)

@@ -1,22 +1,23 @@
 /** Where the parts of a design question are written: in the topic's questions.yaml, or in a folder of its own. */
 import * as v from 'valibot';
+import type { TextPosition } from '../../shared/util/text-positions.ts';
 import { DESIGN_FILES, designPaths } from '../../course/pack/design-questions/folders.ts';
 import { conditionsOf } from '../../course/pack/design-questions/design-questions.ts';
-import { FILE_START, type DataDocument, type DataPath, type Position } from '../../course/pack/documents/document.ts';
+import { FILE_START, type DataDocument, type DataPath } from '../../course/pack/documents/document.ts';
 import { INTERVIEW_QUESTIONS_FILE } from '../../course/pack/interview-questions.ts';
 import type { DistributedSystemsTopic, Question } from '../../course/pack/model.ts';
 import { InterviewQuestionsFile } from '../../course/pack/schema/questions.ts';
 import { parseYaml } from '../../course/pack/documents/yaml-document.ts';
 
-export interface Place {
+export interface QuestionLocation {
   readonly file: string;
-  readonly at: Position;
+  readonly at: TextPosition;
 }
 
 export interface QuestionSource {
   readonly question: Question;
   /** Locates a path within the question in its source file. */
-  readonly placeOf: (...path: DataPath) => Place;
+  readonly placeOf: (...path: DataPath) => QuestionLocation;
 }
 
 /** The sources of a topic's flow questions, and of its questions that have conditions or design drills. */
@@ -35,7 +36,7 @@ export async function readDesignSources(
     const document = own ?? (list ??= parseYaml(await read(listFile)));
     const challenges = question.challenges && parseYaml(await read(paths.challenges));
     const drills = question.drills && parseYaml(await read(paths.drills));
-    const placeOf = (...path: DataPath): Place => {
+    const placeOf = (...path: DataPath): QuestionLocation => {
       if (!own) return { file: listFile, at: document.locate(['questions', index, ...path]) };
       if (path[0] === 'challenges' && challenges) return { file: paths.challenges, at: challenges.locate(path) };
       if (path[0] === 'drills' && drills) return { file: paths.drills, at: drills.locate(path) };
@@ -49,7 +50,7 @@ export async function readDesignSources(
 }
 
 /** The line on which a diagram's text begins. In YAML, that's the one after `design: |`. */
-export function firstLineOf({ file, at }: Place): number {
+export function firstLineOf({ file, at }: QuestionLocation): number {
   return file.endsWith(DESIGN_FILES.diagram) ? at.line : at.line + 1;
 }
 

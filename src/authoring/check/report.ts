@@ -1,7 +1,7 @@
-import type { Position } from '../../course/pack/documents/document.ts';
+import type { TextPosition } from '../../shared/util/text-positions.ts';
 
 /**
  * Records a problem that the pack check has found.
  * @param file path in the pack
  */
-export type Report = (file: string, at: Position, message: string, remedy: string) => void;
+export type ReportProblem = (file: string, at: TextPosition, message: string, remedy: string) => void;

@@ -7,13 +7,13 @@ import type { Inventory } from '../../course/pack/files/inventory.ts';
 import { parseJson } from '../../course/pack/documents/json-document.ts';
 import { LARGEST_FILE } from '../../course/pack/loading/loading.ts';
 import type { Exercise } from '../../course/pack/model.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 
 export async function checkRound(
   exercise: Exercise,
   files: PackFiles,
   inventory: Inventory,
-  report: Report,
+  report: ReportProblem,
 ): Promise<void> {
   const { folder, cases, minutes, round } = exercise;
   if (!round) return;

@@ -1,20 +1,20 @@
 /** Runs every scenario in a pack: in scenes, in lessons, and in questions about what happens next. */
 import path from 'node:path';
+import type { TextPosition } from '../../shared/util/text-positions.ts';
 import { nameViolation, reasonFor } from '../../engine/scene/describe.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import type { Position } from '../../course/pack/documents/document.ts';
 import { withProgramFrom } from '../../programs/own-code/worker-pool.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
 import { findAbsentWords } from '../../simulation/scenario/absent-words.ts';
-import { mergeBatchResults, type BatchResult, type Tally } from '../../simulation/scenario/batch.ts';
+import { mergeBatchResults, type BatchResult, type BatchTally } from '../../simulation/scenario/batch.ts';
 import { compile } from '../../simulation/scenario/compile/compile.ts';
-import type { Origin } from '../../simulation/scenario/origin.ts';
+import type { ScenarioOrigin } from '../../simulation/scenario/origin.ts';
 import { findPlaces } from '../../simulation/scenario/places.ts';
 import { unshownIn } from '../../simulation/scenario/program-words.ts';
 import { positionOf } from '../../simulation/scenario/problem.ts';
 import { expandSweeps } from '../../simulation/scenario/sweep.ts';
 import { SERVICE } from '../../simulation/catalog/user-systems/service/real-time.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 
 /** A scenario somewhere in a pack. */
 export interface PackScenario {
@@ -22,22 +22,22 @@ export interface PackScenario {
   readonly file: string;
   readonly text: string;
   /** Says which simulations and files the text may name. */
-  readonly origin: Origin;
+  readonly origin: ScenarioOrigin;
   /** Converts a position in the scenario's text to one in the file. */
-  readonly placeOf: (inText: Position) => Position;
+  readonly placeOf: (inText: TextPosition) => TextPosition;
   /**
    * Finds the position for a failure that belongs to no claim of the text. By default, that is the start of the text.
    * @param what the id of a property; empty if the scenario couldn't run
    */
-  readonly locate?: (what: string, why: string) => { readonly file: string; readonly at: Position } | undefined;
+  readonly locate?: (what: string, why: string) => { readonly file: string; readonly at: TextPosition } | undefined;
   /** How a topic lists the scenario, if it is one of the topic's scenes. */
   readonly listing?: { readonly isPuzzle: boolean; readonly isWarmUp: boolean };
   /** The possible answers of a question: claims, some of which come true. */
-  readonly outcomes: readonly { readonly claim: string; readonly at: Position }[];
+  readonly outcomes: readonly { readonly claim: string; readonly at: TextPosition }[];
 }
 
 /** A scenario that compiles. */
-export interface Subject {
+export interface CompiledScenario {
   readonly scenario: PackScenario;
   readonly scene: Scene;
   /** How many of the scene's claims have to hold. The others are a question's outcomes. */
@@ -58,14 +58,14 @@ export interface Carrying {
  * Reports the mistakes in the texts.
  * @returns the scenarios that can run. Services aren't among them: they need software that isn't in the pack
  */
-export function compileAll(scenarios: readonly PackScenario[], report: Report): readonly Subject[] {
+export function compileAll(scenarios: readonly PackScenario[], report: ReportProblem): readonly CompiledScenario[] {
   return scenarios
     .flatMap((scenario) => compileSubject(scenario, report) ?? [])
     .filter(({ scene }) => scene.system.type !== SERVICE);
 }
 
 /** Warns of words that can't occur with a scenario's parameters. */
-export function checkWords(subjects: readonly Subject[], warn: Report): void {
+export function checkWords(subjects: readonly CompiledScenario[], warn: ReportProblem): void {
   for (const {
     scenario: { file, text, placeOf },
     scene,
@@ -74,7 +74,7 @@ export function checkWords(subjects: readonly Subject[], warn: Report): void {
       warn(file, placeOf(positionOf(text, start)), message, 'As it is, this part of the scenario tests nothing.');
 }
 
-function compileSubject(scenario: PackScenario, report: Report): Subject | undefined {
+function compileSubject(scenario: PackScenario, report: ReportProblem): CompiledScenario | undefined {
   const { file, text, origin, placeOf, outcomes } = scenario;
   const alone = compile(text, origin);
   for (const problem of alone.problems)
@@ -94,7 +94,11 @@ function compileSubject(scenario: PackScenario, report: Report): Subject | undef
 }
 
 /** Runs the scenarios, and reports those that fail. */
-export async function carryOutAll(subjects: readonly Subject[], carrying: Carrying, report: Report): Promise<void> {
+export async function carryOutAll(
+  subjects: readonly CompiledScenario[],
+  carrying: Carrying,
+  report: ReportProblem,
+): Promise<void> {
   const { jobs, mostSeeds, signal, onDone } = carrying;
   const scenes = subjects.map(({ scene, scenario: { origin } }) =>
     expandSweeps(withProgramFrom(path.dirname(origin.near ?? ''), scene)).map((point) => point.scene),
@@ -141,11 +145,11 @@ export async function carryOutAll(subjects: readonly Subject[], carrying: Carryi
   await Promise.all(Array.from({ length: Math.min(jobs, subjects.length) }, work));
 }
 
-export const START: Position = { line: 1, column: 1 };
+export const START: TextPosition = { line: 1, column: 1 };
 
 function seedsOf(
   { seeds: { first, last } }: Scene,
-  { scenario }: Subject,
+  { scenario }: CompiledScenario,
   most: number,
 ): { first: number; last: number; step: number } {
   // A question about what happens next is about a single run.
@@ -161,7 +165,7 @@ async function runBatches(
   return results;
 }
 
-function judge({ scenario, claims }: Subject, tallies: readonly Tally[], report: Report): void {
+function judge({ scenario, claims }: CompiledScenario, tallies: readonly BatchTally[], report: ReportProblem): void {
   const { file, text, placeOf, locate, outcomes } = scenario;
   const failures = tallies
     .flatMap(({ failed }) => failed)

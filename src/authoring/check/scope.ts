@@ -5,9 +5,9 @@ import type { Inventory } from '../../course/pack/files/inventory.ts';
 import { loadOneExercise, loadPack } from '../../course/pack/loading/load-pack.ts';
 import type { LoadEnvironment } from '../../course/pack/loading/loading.ts';
 import type { DistributedSystemsTopic, Exercise, Pack, PackProblem } from '../../course/pack/model.ts';
-import { belongsTo, type Part } from './part.ts';
+import { belongsTo, type CheckedPart } from './part.ts';
 
-export interface Scope {
+export interface CheckScope {
   /** The pack, whose simulations the topics may use. An exercise needs none of it. */
   readonly pack?: Pack;
   /** Whether the check covers what belongs to no topic: the pack's simulations, simulators and deep dives. */
@@ -16,13 +16,13 @@ export interface Scope {
   readonly exercises: readonly Exercise[];
 }
 
-export interface Loaded {
+export interface LoadedScope {
   /** Undefined if the problems leave nothing to run. */
-  readonly scope?: Scope;
+  readonly scope?: CheckScope;
   readonly problems: readonly PackProblem[];
 }
 
-export async function loadWhole(files: PackFiles, environment: LoadEnvironment): Promise<Loaded> {
+export async function loadWhole(files: PackFiles, environment: LoadEnvironment): Promise<LoadedScope> {
   const result = await loadPack(files, { kind: 'folder', folder: files.root }, environment);
   if (result.kind === 'faulty') return { problems: result.problems };
   const { pack, problems } = result;
@@ -36,9 +36,9 @@ export async function loadWhole(files: PackFiles, environment: LoadEnvironment):
 export async function loadPart(
   files: PackFiles,
   inventory: Inventory,
-  part: Part,
+  part: CheckedPart,
   environment: LoadEnvironment,
-): Promise<Loaded> {
+): Promise<LoadedScope> {
   if (part.exerciseId === undefined) return loadTopic(files, part, environment);
   const { exercise, problems } = await loadOneExercise(files, inventory, part.topicId, part.exerciseId);
   if (!exercise) return { problems };
@@ -49,7 +49,7 @@ export async function loadPart(
 }
 
 /** The other topics are loaded, too, because this one may link to them. */
-async function loadTopic(files: PackFiles, part: Part, environment: LoadEnvironment): Promise<Loaded> {
+async function loadTopic(files: PackFiles, part: CheckedPart, environment: LoadEnvironment): Promise<LoadedScope> {
   const { scope, problems: all } = await loadWhole(files, environment);
   if (!scope) return { problems: all };
   const problems = all.filter(({ file }) => belongsTo(part, file));

@@ -1,7 +1,7 @@
 /** Tests run without a type check, so a misspelled option of `t.simulate` would silently leave out its faults. */
 import type { Node } from '@babel/types';
+import type { TextPosition } from '../../shared/util/text-positions.ts';
 import type { SimulationOptions } from '../../course/grader/grading/api.ts';
-import type { Position } from '../../course/pack/documents/document.ts';
 import { memberName, parseSource } from './gaps/syntax.ts';
 
 type Options = SimulationOptions<unknown>;
@@ -26,7 +26,7 @@ const KNOWN = {
 
 export interface UnknownOption {
   readonly name: string;
-  readonly at: Position;
+  readonly at: TextPosition;
   /** The options that exist in its place. */
   readonly known: readonly string[];
 }

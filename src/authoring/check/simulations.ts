@@ -10,7 +10,7 @@ import { readClaims } from '../../programs/own-code/own-claims.ts';
 import { writeDuration } from '../../simulation/scenario/quantities.ts';
 import { writeWord } from '../../simulation/scenario/spelling.ts';
 import { ownSimulation, shortName } from '../../simulation/catalog/own-simulations.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 import type { PackScenario } from './scenarios.ts';
 
 /** How long each run takes at least, in microseconds. */
@@ -21,7 +21,7 @@ const SEEDS = 5;
 export async function scenariosOfSimulation(
   files: PackFiles,
   simulation: PackSimulation,
-  report: Report,
+  report: ReportProblem,
 ): Promise<readonly PackScenario[]> {
   const folder = folderOfSimulation(simulation);
   const names = (await files.list(folder)).map(({ name }) => name).filter((name) => name.endsWith('.dsim'));
@@ -38,7 +38,7 @@ export async function scenariosOfSimulation(
 async function loadClaimScenario(
   files: PackFiles,
   simulation: PackSimulation,
-  report: Report,
+  report: ReportProblem,
 ): Promise<PackScenario | undefined> {
   const { type } = simulation;
   const known = ownSimulation(type);

@@ -4,14 +4,14 @@ import { yieldToEventLoop } from '../../shared/os/platform.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { checkPreset } from '../../simulation/simulators/check.ts';
 import { liveScript } from '../../simulation/simulators/script.ts';
-import type { Report } from './report.ts';
-import { START, type Subject } from './scenarios.ts';
+import type { ReportProblem } from './report.ts';
+import { START, type CompiledScenario } from './scenarios.ts';
 
 /** A check for each preset. @param compiled the presets without mistakes in their text */
 export function checksOfSimulators(
   simulators: readonly Simulator[],
-  compiled: readonly Subject[],
-  report: Report,
+  compiled: readonly CompiledScenario[],
+  report: ReportProblem,
 ): (() => Promise<void>)[] {
   return simulators.flatMap(({ presets }) => {
     const own = compiled.filter(({ scenario }) => presets.includes(scenario.file));

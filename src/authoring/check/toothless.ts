@@ -5,8 +5,8 @@
 import type { ExerciseToGrade } from '../../course/grader/exercise-files.ts';
 import type { SourceFile } from '../../course/grader/verdict.ts';
 import { generateChanges, withFile } from './gaps/changes.ts';
-import { Trial } from './gaps/trial.ts';
-import type { Grading } from './grading.ts';
+import { MutantTrial } from './gaps/trial.ts';
+import type { GradingTools } from './grading.ts';
 
 /**
  * Tries the author's mutants on a case, and then changes to the solution.
@@ -17,9 +17,9 @@ export async function tryToFailCase(
   id: string,
   solution: readonly SourceFile[],
   mutants: readonly (readonly SourceFile[])[],
-  { grader, timeLimitFactor, signal }: Grading,
+  { grader, timeLimitFactor, signal }: GradingTools,
 ): Promise<number | undefined> {
-  const trial = new Trial({ ...exercise, cases: [id] }, grader, timeLimitFactor, signal);
+  const trial = new MutantTrial({ ...exercise, cases: [id] }, grader, timeLimitFactor, signal);
   // Another check reports a failing solution.
   if ((await trial.measure(solution)) !== null) return undefined;
   const isCaught = async (programs: readonly (readonly SourceFile[])[]): Promise<boolean> => {

@@ -7,7 +7,7 @@ import { LARGEST_FILE } from '../../course/grader/exercise-files.ts';
 import { LANGUAGE_IDS } from '../../course/grader/languages/instructions.ts';
 import { findLabeledComments, splitIntoPassages } from '../../course/grader/languages/variants.ts';
 import { findNearestWord } from '../../simulation/scenario/nearest.ts';
-import type { Report } from './report.ts';
+import type { ReportProblem } from './report.ts';
 
 interface Mistake {
   readonly offset: number;
@@ -15,7 +15,7 @@ interface Mistake {
   readonly remedy: string;
 }
 
-export async function checkVariants({ folder }: Exercise, files: PackFiles, report: Report): Promise<void> {
+export async function checkVariants({ folder }: Exercise, files: PackFiles, report: ReportProblem): Promise<void> {
   const hasSteps = (await files.list(folder)).some(({ name }) => name === STEPS);
   const ofSteps = (hasSteps ? await files.list(joinPath(folder, STEPS)) : []).map(({ name }) => joinPath(STEPS, name));
   for (const name of ['README.md', 'exercise.json', ...ofSteps.filter((path) => path.endsWith('.md'))]) {

@@ -29,7 +29,7 @@ const Questions = v.looseObject({ questions: v.array(Question) });
 
 type Files = Map<string, Uint8Array>;
 
-export interface Answers {
+export interface WithheldAnswers {
   /** The answers that students still get. */
   readonly answers: readonly Giveaway[];
   /** The ids of the questions whose solutions were removed. */
@@ -40,8 +40,8 @@ export interface Answers {
  * Removes the solutions of questions with `withholdSolution` from the files.
  * @throws UserError for a file that can't be read, and may withhold some
  */
-export function withholdAnswers(files: Files): Answers {
-  const found = [...files.keys()].sort().flatMap((file): Answers | [] => {
+export function withholdAnswers(files: Files): WithheldAnswers {
+  const found = [...files.keys()].sort().flatMap((file): WithheldAnswers | [] => {
     if (/^topics\/[^/]+\/(interview-)?questions\.yaml$/.test(file)) return withholdInList(files, file);
     if (/^topics\/[^/]+\/designs\/[^/]+\/question\.yaml$/.test(file)) return withholdInFolder(files, file);
     return /^(assessments|deep-dives)\//.test(file)
@@ -51,7 +51,7 @@ export function withholdAnswers(files: Files): Answers {
   return { answers: found.flatMap(({ answers }) => answers), questions: found.flatMap(({ questions }) => questions) };
 }
 
-function withholdInList(files: Files, file: string): Answers {
+function withholdInList(files: Files, file: string): WithheldAnswers {
   const { questions } = read(files, file, Questions);
   const withheld = questions.filter((question) => question.withholdSolution);
   const shipped = questions.filter((question) => !question.withholdSolution).map(({ id }) => `"${id}"`);
@@ -63,7 +63,7 @@ function withholdInList(files: Files, file: string): Answers {
   return { answers: messages.map((message) => ({ file, message })), questions: withheld.map(({ id }) => id) };
 }
 
-function withholdInFolder(files: Files, file: string): Answers {
+function withholdInFolder(files: Files, file: string): WithheldAnswers {
   const question = read(files, file, Question);
   const folder = folderOf(file);
   if (!question.withholdSolution) {

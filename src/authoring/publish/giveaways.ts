@@ -1,5 +1,5 @@
 /** Finds files in the students' edition that give away a solution. */
-import { buildOutline, runsInBoth, type CodeFile, type Outline } from '../../course/pack/exercises/outline.ts';
+import { buildOutline, runsInBoth, type CodeFile, type CodeOutline } from '../../course/pack/exercises/outline.ts';
 
 export interface Giveaway {
   /** The file's path in the pack. */
@@ -22,7 +22,7 @@ const MIN_RUNS = 15;
 const CODE = /\.(ts|js|py|java|go)$/;
 
 /** A file with the outlines of all code in it, read in the language with this extension. */
-type Outlined = CodeFile & { readonly outlines: (extension: string) => readonly Outline[] };
+type Outlined = CodeFile & { readonly outlines: (extension: string) => readonly CodeOutline[] };
 
 /**
  * Finds copies of secret code in what is published.
@@ -34,8 +34,8 @@ export function findGiveaways(secrets: readonly Secret[], files: readonly CodeFi
 }
 
 function withOutlines({ path, text }: CodeFile): Outlined {
-  const known = new Map<string, readonly Outline[]>();
-  const outlines = (extension: string): readonly Outline[] => {
+  const known = new Map<string, readonly CodeOutline[]>();
+  const outlines = (extension: string): readonly CodeOutline[] => {
     const found =
       known.get(extension) ?? codeIn(path, text).map((code) => buildOutline([{ path: extension, text: code }], []));
     known.set(extension, found);

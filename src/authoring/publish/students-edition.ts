@@ -2,7 +2,7 @@
 import { decode } from '../../shared/util/decode.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { readTests } from '../../course/grader/exercise-files.ts';
-import type { Flaw } from '../../course/pack/documents/document.ts';
+import type { DocumentFlaw } from '../../course/pack/documents/document.ts';
 import { DESIGNS } from '../../course/pack/design-questions/folders.ts';
 import { keepSteps, stepsOf } from '../../course/pack/exercises/steps.ts';
 import { DEBRIEF_FILE, LANGUAGES, STEPS } from '../../course/pack/exercises/folders.ts';
@@ -44,7 +44,7 @@ export interface Edition {
   /** The placeholders that the author hasn't replaced. Their lines refer to the author's files. */
   readonly placeholders: readonly Placeholder[];
   /** The pictures and links in the exercises' instructions that students won't see. */
-  readonly unshown: readonly (Flaw & { readonly file: string })[];
+  readonly unshown: readonly (DocumentFlaw & { readonly file: string })[];
 }
 
 /**

@@ -10,7 +10,7 @@ export interface Frame {
   readonly links: ProductLinks;
 }
 
-export interface Page extends SitePage {
+export interface SitePageContent extends SitePage {
   readonly description: string;
 }
 
@@ -43,7 +43,7 @@ export function writeGalleryPage(
   );
 }
 
-export function writeSimulatorPage(frame: Frame, page: Page, scripts: readonly string[]): string {
+export function writeSimulatorPage(frame: Frame, page: SitePageContent, scripts: readonly string[]): string {
   const withoutScripts = 'This page runs a simulation, which needs JavaScript.';
   return writePage(frame, page, { panel: 'simulation', starter: 'site-player', scripts, withoutScripts });
 }
@@ -52,7 +52,7 @@ export function writeTabTitle(frame: Frame, title: string): string {
   return `${title} · ${frame.title}`;
 }
 
-function writePage(frame: Frame, { file, title, description, experiment }: Page, content: Content): string {
+function writePage(frame: Frame, { file, title, description, experiment }: SitePageContent, content: Content): string {
   const { panel, starter, scripts, withoutScripts } = content;
   const root = '../'.repeat(file.split('/').length - 1);
   const nonce = createNonce();

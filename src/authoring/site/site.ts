@@ -11,7 +11,7 @@ import { DESIGN } from '../../simulation/catalog/saved.ts';
 import { LAZY_BUNDLES, HOST, collectModules } from '../../simulation/html-export/modules.ts';
 import type { PageSimulator } from '../../simulation/html-export/page.ts';
 import { playCardPicture } from '../../simulation/simulators/picture.ts';
-import { ICON, writeGalleryPage, writeSimulatorPage, writeTabTitle, type Frame, type Page } from './html.ts';
+import { ICON, writeGalleryPage, writeSimulatorPage, writeTabTitle, type Frame, type SitePageContent } from './html.ts';
 import { readProductLinks } from './links.ts';
 
 const BUNDLES = [
@@ -98,7 +98,11 @@ function buildSimulator(compiled: CompiledSimulator, frame: Frame): Files {
 }
 
 /** A simulator also offers the experiments of its variants, whose pages belong to those variants. */
-function listPages({ simulator, script, experiments }: CompiledSimulator): { owner: Simulator; page: Page }[] {
+function listPages({
+  simulator,
+  script,
+  experiments,
+}: CompiledSimulator): { owner: Simulator; page: SitePageContent }[] {
   const own = { file: `play/${nameInSite(simulator)}.html`, title: simulator.title, description: simulator.about };
   return [
     { owner: simulator, page: own },

@@ -4,7 +4,7 @@ import { Approach } from '../../shared/contract/design/challenge.ts';
 import { DesignName, DRILL_STEPS } from '../../shared/contract/course/drill.ts';
 import type { DrillFix } from '../pack/design-drills/drill.ts';
 
-export const Attempt = v.object({
+export const DrillAttempt = v.object({
   step: v.picklist(DRILL_STEPS),
   /** The box that the learner expects to fail. */
   pick: v.exactOptional(v.string()),
@@ -25,28 +25,28 @@ export const Attempt = v.object({
   /** The learner's own design, and whether it has been run since they last changed it. */
   own: v.exactOptional(v.object({ text: v.string(), approach: Approach, isRun: v.boolean() })),
 });
-export type Attempt = v.InferOutput<typeof Attempt>;
+export type DrillAttempt = v.InferOutput<typeof DrillAttempt>;
 
-export const NEW_ATTEMPT: Attempt = { step: 'predict', schedule: [], shown: 'given', tried: [] };
+export const NEW_ATTEMPT: DrillAttempt = { step: 'predict', schedule: [], shown: 'given', tried: [] };
 
 /** Updates a stored attempt's names of fixes whose titles have changed since. */
-export function renameFixes(attempt: Attempt, fixes: readonly DrillFix[]): Attempt {
+export function renameFixes(attempt: DrillAttempt, fixes: readonly DrillFix[]): DrillAttempt {
   const retitle = (stored: string): string => fixes.find(({ formerTitle }) => formerTitle === stored)?.title ?? stored;
   const rename = (name: DesignName): DesignName => (typeof name === 'object' ? { fix: retitle(name.fix) } : name);
   const { tried, shown, held } = attempt;
   return { ...attempt, tried: tried.map(retitle), shown: rename(shown), ...(held && { held: rename(held) }) };
 }
 
-export function isFinished({ saidCost }: Attempt): boolean {
+export function isFinished({ saidCost }: DrillAttempt): boolean {
   return saidCost !== undefined;
 }
 
 /** Whether the first fix has a verdict. Nothing that the learner does after that changes the drill's result. */
-export function hasResult({ isFixedAtOnce }: Attempt): boolean {
+export function hasResult({ isFixedAtOnce }: DrillAttempt): boolean {
   return isFixedAtOnce !== undefined;
 }
 
 /** Only the prediction and the first fix are tested. What the learner says isn't read. */
-export function isSolved({ isPredicted, isFixedAtOnce }: Attempt): boolean {
+export function isSolved({ isPredicted, isFixedAtOnce }: DrillAttempt): boolean {
   return isPredicted === true && isFixedAtOnce === true;
 }

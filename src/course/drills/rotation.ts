@@ -5,13 +5,13 @@ import { daysUntil } from '../practice/days.ts';
 import { countedPlays } from '../progress/design-drills.ts';
 import type { Progress } from '../progress/progress.ts';
 
-export interface Play {
+export interface DrillPlay {
   readonly drill: DesignDrill;
   readonly at: number;
   readonly right: boolean;
 }
 
-export interface Turn {
+export interface DueDrill {
   readonly drill: DesignDrill;
   /** Whether the drill's problem comes back because the learner missed it. */
   readonly isReturn: boolean;
@@ -22,7 +22,7 @@ const DAYS_AFTER_MISS = 2;
 const DAYS_AFTER_SOLVING = 7;
 
 /** Lists the learner's plays of these drills, the oldest first. */
-export function playsOf(progress: Progress, drills: readonly DesignDrill[]): Play[] {
+export function playsOf(progress: Progress, drills: readonly DesignDrill[]): DrillPlay[] {
   return drills
     .flatMap((drill) => countedPlays(progress, drill).map(({ at, right }) => ({ drill, at, right })))
     .toSorted((one, other) => one.at - other.at);
@@ -38,10 +38,10 @@ interface Preferences {
 /** Chooses the next drill. Returns undefined if every problem has been played too recently. */
 export function chooseDrill(
   drills: readonly DesignDrill[],
-  plays: readonly Play[],
+  plays: readonly DrillPlay[],
   now: number,
   { taken = [], introductions = drills }: Preferences = {},
-): Turn | undefined {
+): DueDrill | undefined {
   const byProblem = groupBy(plays, ({ drill }) => drill.problem);
   const rested = [...byProblem.values()]
     .map((ofProblem) => ofProblem.at(-1)!)
@@ -67,7 +67,7 @@ function chooseUnlike(drills: readonly DesignDrill[], last: DesignDrill | undefi
 }
 
 /** The drill on the same problem that was played longest ago, on another scenario if there is one. */
-function chooseSuccessor(last: DesignDrill, drills: readonly DesignDrill[], plays: readonly Play[]): DesignDrill {
+function chooseSuccessor(last: DesignDrill, drills: readonly DesignDrill[], plays: readonly DrillPlay[]): DesignDrill {
   const alike = drills.filter(({ problem }) => problem === last.problem);
   const elsewhere = alike.filter(({ scenario }) => scenario !== last.scenario);
   const turnOf = (drill: DesignDrill): number => plays.findLastIndex((play) => play.drill === drill);

@@ -5,24 +5,24 @@ import type { FieldRef } from '../../shared/contract/design/fields.ts';
 import type { FlowPlay } from '../../shared/contract/flow/play.ts';
 import { playSchedule } from '../../design/flow/play/schedule.ts';
 import type { DesignDrill, DrillDesign, DrillFix } from '../pack/design-drills/drill.ts';
-import { Attempt, isFinished, NEW_ATTEMPT, renameFixes } from './attempt.ts';
+import { DrillAttempt, isFinished, NEW_ATTEMPT, renameFixes } from './attempt.ts';
 import { redraw, restate } from './own-fix/edits.ts';
 import { judgeOwnFix } from './own-fix/judge.ts';
-import { tryDesign, type Assessor, type Trial } from './trial.ts';
+import { tryDesign, type Assessor, type DrillResult } from './trial.ts';
 
 export class DrillSession {
   readonly drill: DesignDrill;
-  attempt: Attempt;
+  attempt: DrillAttempt;
   /** How often the learner has asked for a run. */
   runCount = 0;
   private readonly pool: Assessor;
   /** The result of running each design. Results aren't saved, because the same design always gives the same one. */
-  private readonly trials = new Map<string, Trial>();
+  private readonly trials = new Map<string, DrillResult>();
 
   /** @param saved an earlier `attempt`. One that names a fix which the drill no longer has starts over. */
   constructor(drill: DesignDrill, pool: Assessor, saved?: unknown) {
     [this.drill, this.pool] = [drill, pool];
-    const attempt = v.is(Attempt, saved) ? renameFixes(saved, drill.fixes) : NEW_ATTEMPT;
+    const attempt = v.is(DrillAttempt, saved) ? renameFixes(saved, drill.fixes) : NEW_ATTEMPT;
     this.attempt = attempt.tried.every((title) => this.findFix({ fix: title })) ? attempt : NEW_ATTEMPT;
   }
 
@@ -41,7 +41,7 @@ export class DrillSession {
     return { text, approach };
   }
 
-  async tryOut(name: DesignName): Promise<Trial> {
+  async tryOut(name: DesignName): Promise<DrillResult> {
     const { test, given } = this.drill;
     const design = this.designOf(name);
     const trial = await this.runOnce(design);
@@ -53,7 +53,7 @@ export class DrillSession {
     return JSON.stringify(this.designOf(name)) !== JSON.stringify(this.designOf('given'));
   }
 
-  private async runOnce(design: DrillDesign): Promise<Trial> {
+  private async runOnce(design: DrillDesign): Promise<DrillResult> {
     const key = JSON.stringify(design);
     if (!this.trials.has(key)) this.trials.set(key, await tryDesign(this.drill, design, this.pool));
     return this.trials.get(key)!;
@@ -135,7 +135,7 @@ export class DrillSession {
     });
   }
 
-  private update(changes: Partial<Attempt>): void {
+  private update(changes: Partial<DrillAttempt>): void {
     this.attempt = { ...this.attempt, ...changes };
   }
 }

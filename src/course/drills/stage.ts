@@ -14,10 +14,10 @@ import { replaySchedule } from '../../design/flow/play/replay.ts';
 import type { DrillDesign } from '../pack/design-drills/drill.ts';
 import { listSettings } from './own-fix/settings.ts';
 import type { DrillSession } from './session.ts';
-import type { Trial } from './trial.ts';
+import type { DrillResult } from './trial.ts';
 
 /** @param trial the trial of the design that is shown, once it has been run */
-export function viewOfStage(session: DrillSession, trial: Trial | undefined): DrillState['stage'] {
+export function viewOfStage(session: DrillSession, trial: DrillResult | undefined): DrillState['stage'] {
   const { test } = session.drill;
   return test.kind === 'race' ? viewOfRace(session, test.effect, trial) : viewOfRun(session, test, trial);
 }
@@ -26,7 +26,7 @@ export function nameBox(text: string, id: string): string {
   return readAsDrawn(text).components.get(id)?.name ?? id;
 }
 
-function viewOfRun(session: DrillSession, challenge: RunChallenge, trial: Trial | undefined): RunStage {
+function viewOfRun(session: DrillSession, challenge: RunChallenge, trial: DrillResult | undefined): RunStage {
   const { shown, pick = null, step } = session.attempt;
   const design = session.designOf(shown);
   return {
@@ -47,7 +47,7 @@ function describeEvent(challenge: RunChallenge, { text, approach }: DrillDesign)
   return incident === '' ? null : { second: ONSET, text: incident };
 }
 
-function viewOfRace(session: DrillSession, effect: IntendedEffect, trial: Trial | undefined): RaceStage {
+function viewOfRace(session: DrillSession, effect: IntendedEffect, trial: DrillResult | undefined): RaceStage {
   const { drill, attempt } = session;
   const { text } = session.designOf(attempt.shown);
   const reading = readDesign(text);

@@ -8,7 +8,7 @@ import { FLOWS } from '../../design/checks/check.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
 import type { DrillContent, DrillDesign } from '../pack/design-drills/drill.ts';
 
-export interface Trial {
+export interface DrillResult {
   readonly outcome: Outcome;
   /** Takes the place of the outcome's usual headline. */
   readonly headline?: string;
@@ -27,7 +27,7 @@ export interface Trial {
 export type Assessor = Pick<DesignPool, 'assess'>;
 
 /** @throws UserError if the pool was stopped */
-export async function tryDesign({ test }: DrillContent, design: DrillDesign, pool: Assessor): Promise<Trial> {
+export async function tryDesign({ test }: DrillContent, design: DrillDesign, pool: Assessor): Promise<DrillResult> {
   const check = test.kind === 'race' ? { ...FLOWS, task: test.effect } : test;
   const submission = { text: design.text, approaches: { [check.id]: design.approach }, isConfirmed: true };
   const [result] = (await pool.assess(submission, [check]))?.results ?? [];

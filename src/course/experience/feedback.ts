@@ -1,7 +1,7 @@
 /** What a language model is asked about a story or a project. The candidate sees all of it before it is sent. */
 import { UserError } from '../../shared/util/user-error.ts';
 
-export interface Exchange {
+export interface QuestionAndAnswer {
   readonly question: string;
   readonly answer: string;
 }
@@ -19,7 +19,7 @@ Don't invent facts, and don't give a hiring verdict.`;
  * The prompt that asks a language model to review the candidate's answers.
  * @throws UserError with a message for the candidate if nothing is answered
  */
-export function feedbackPrompt(exchanges: readonly Exchange[]): string {
+export function feedbackPrompt(exchanges: readonly QuestionAndAnswer[]): string {
   const answered = exchanges.filter(({ answer }) => answer !== '');
   if (answered.length === 0) throw new UserError('There is nothing to review yet.', 'Write an answer first.');
   const quoted = answered.map(({ question, answer }) => `${question}\n${answer.replaceAll(/^/gmu, '> ')}`);

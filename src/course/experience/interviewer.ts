@@ -9,7 +9,7 @@ import { extractJsonObjects } from '../interview/replies.ts';
 import { POINTS } from './points.ts';
 import { followUpsOn } from './round.ts';
 import { STAR, starOf } from './stories.ts';
-import { textOf, type Heard, type Round } from './work.ts';
+import { textOf, type Heard, type BehavioralRound } from './work.ts';
 
 const MAX_FOLLOW_UPS = 4;
 
@@ -23,7 +23,7 @@ const Point = v.object({
 const Reply = v.object({ points: v.array(v.fallback(v.nullable(Point), null)), next: Text });
 
 /** All that the model gets: one question, the story, and the follow-ups so far with their answers. */
-export function followUpPrompt(round: Round, question: number): string {
+export function followUpPrompt(round: BehavioralRound, question: number): string {
   const { question: asked, title, evidence } = round.asked[question]!;
   const star = starOf(round, `${question}/`);
   const exchanges = exchangesOn(round, question);
@@ -52,7 +52,7 @@ Reply with one JSON object and nothing else: {"points": [{"point": 1, "verdict":
 }
 
 /** What the model has heard of a question, with its next follow-up. Undefined if the reply has no use. */
-export function readFollowUp(round: Round, question: number, reply: string): Heard | undefined {
+export function readFollowUp(round: BehavioralRound, question: number, reply: string): Heard | undefined {
   const { success, output } = v.safeParse(Reply, extractJsonObjects(reply).at(-1));
   if (!success) return undefined;
   const exchanges = exchangesOn(round, question);
@@ -70,7 +70,7 @@ export function readFollowUp(round: Round, question: number, reply: string): Hea
   return { followUps: [...exchanges.map(({ ask }) => ask), ...next], findings };
 }
 
-function exchangesOn(round: Round, question: number): { ask: string; answer: string }[] {
+function exchangesOn(round: BehavioralRound, question: number): { ask: string; answer: string }[] {
   const followUps = round.heard?.[question] ? followUpsOn(round, question) : [];
   return followUps.map(({ ask, field }) => ({ ask, answer: textOf(round, field) }));
 }

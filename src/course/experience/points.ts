@@ -12,13 +12,13 @@ export const POINTS = [
 
 const DEEPER = 'Which of your decisions was the hardest, and which alternative did you reject?';
 
-export interface FollowUp {
+export interface StoryFollowUp {
   /** The id of the field with its answer. */
   readonly field: string;
   readonly ask: string;
 }
 
-export function followUpOnPoint(question: number, point: number): FollowUp {
+export function followUpOnPoint(question: number, point: number): StoryFollowUp {
   return { field: `${question}/follow-up/${point}`, ask: POINTS[point]!.ask };
 }
 
@@ -35,7 +35,7 @@ export function listPoints(marks: readonly string[], question = 0): { id: string
 }
 
 /** Asks for each point that isn't ticked. If none is left, the interviewer goes deeper. */
-export function chooseFollowUps(marks: readonly string[], question = 0): FollowUp[] {
+export function chooseFollowUps(marks: readonly string[], question = 0): StoryFollowUp[] {
   const left = listPoints(marks, question).flatMap(({ isMarked }, point) =>
     isMarked ? [] : followUpOnPoint(question, point),
   );

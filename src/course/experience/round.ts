@@ -1,7 +1,7 @@
 /** A behavioral round: two questions, each with follow-ups on what its story left out, and then a self-review. */
-import type { FollowUp } from './points.ts';
+import type { StoryFollowUp } from './points.ts';
 import type { Principle } from './stories.ts';
-import { ROUNDS, type Asked, type Round } from './work.ts';
+import { ROUNDS, type AskedPrinciple, type BehavioralRound } from './work.ts';
 
 export const BEHAVIORAL_MINUTES = 20;
 /** The minutes left for the design in a round that opens with behavioral questions. */
@@ -13,7 +13,11 @@ const QUESTIONS = 2;
  * Asks about the principles that have come up least, and takes turns among their questions.
  * @param company has its own principles asked, if a pack has any
  */
-export function chooseQuestions(all: readonly Principle[], company: string, earlier: readonly Round[]): Asked[] {
+export function chooseQuestions(
+  all: readonly Principle[],
+  company: string,
+  earlier: readonly BehavioralRound[],
+): AskedPrinciple[] {
   const own = all.filter((principle) => principle.company === company);
   const asked = earlier.flatMap((round) => round.asked);
   const timesOf = ({ id }: Principle): number => asked.filter(({ principle }) => principle === id).length;
@@ -27,7 +31,7 @@ export function chooseQuestions(all: readonly Principle[], company: string, earl
 }
 
 /** The round's current question, and how many of its follow-ups have been asked; undefined once all is answered. */
-export function positionIn(round: Round): { question: number; followUps: number } | undefined {
+export function positionIn(round: BehavioralRound): { question: number; followUps: number } | undefined {
   let followUps = round.step;
   for (const question of round.asked.keys()) {
     const steps = 1 + followUpsOn(round, question).length;
@@ -37,11 +41,11 @@ export function positionIn(round: Round): { question: number; followUps: number 
   return undefined;
 }
 
-export function isFinished(round: Round): boolean {
+export function isFinished(round: BehavioralRound): boolean {
   return positionIn(round) === undefined && round.design !== 'ahead';
 }
 
-export function followUpsOn(round: Round, question: number): FollowUp[] {
+export function followUpsOn(round: BehavioralRound, question: number): StoryFollowUp[] {
   const asked = round.heard?.[question]?.followUps.map((ask, index) => ({ field: `${question}/asked/${index}`, ask }));
   return asked ?? round.followUps[question] ?? [];
 }
@@ -50,12 +54,12 @@ export function followUpsOn(round: Round, question: number): FollowUp[] {
  * Lists the finished rounds, the oldest first.
  * @param written all written answers by key
  */
-export function finishedRounds(written: Readonly<Record<string, string>>): Round[] {
+export function finishedRounds(written: Readonly<Record<string, string>>): BehavioralRound[] {
   return ROUNDS.among(written).filter(isFinished);
 }
 
 /** Lists the further points of the self-review. */
-export function pointsOn({ asked }: Round, question: number): { id: string; text: string }[] {
+export function pointsOn({ asked }: BehavioralRound, question: number): { id: string; text: string }[] {
   const points = {
     principle: asked[question]!.evidence,
     specific: 'You told one specific event, and not what you usually do.',

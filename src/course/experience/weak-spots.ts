@@ -6,7 +6,7 @@ import { counts, type Finding } from '../../shared/contract/design/judgment.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { consequenceOf, sentenceOf, type Harm, type Row } from '../../design/report/answers.ts';
+import { consequenceOf, sentenceOf, type Harm, type ReportRow } from '../../design/report/answers.ts';
 import { requireReadableGoals } from '../../design/checks/tryout.ts';
 import { countsFor, type CountOverride } from '../../design/report/capacity/sizing.ts';
 import { withConditions } from '../../design/checks/conditions.ts';
@@ -183,7 +183,7 @@ function onePerBox(found: readonly { boxes: readonly string[]; spot: WeakSpot }[
   });
 }
 
-function spotOf(row: Row, text: string, id = row.cause, question = `${row.cause}. ${ASKS[row.harm]}`): WeakSpot {
+function spotOf(row: ReportRow, text: string, id = row.cause, question = `${row.cause}. ${ASKS[row.harm]}`): WeakSpot {
   const evidence = [capitalized(consequenceOf(row)), row.check ?? []].flat().join(' ');
   return { id, title: row.cause, question, evidence, run: { text, replay: row.replay } };
 }
@@ -191,7 +191,7 @@ function spotOf(row: Row, text: string, id = row.cause, question = `${row.cause}
 /** Turns a finding into a weak spot, with the worst failure of its box if a run shows one. */
 function spotOfFinding(
   { id, headline, statement, followUp, boxes, shownBy }: Finding,
-  rows: readonly Row[],
+  rows: readonly ReportRow[],
   text: string,
 ): WeakSpot {
   const evidence = statement.slice(headline.length).trim();

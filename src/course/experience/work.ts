@@ -24,8 +24,13 @@ export const Story = v.looseObject({ ...Work.entries, principles: v.optional(v.a
 export type Story = v.InferOutput<typeof Story>;
 
 /** A copy of the question that was asked, so that a round stays readable without its pack. */
-const Asked = v.object({ principle: v.string(), title: v.string(), evidence: v.string(), question: v.string() });
-export type Asked = v.InferOutput<typeof Asked>;
+const AskedPrinciple = v.object({
+  principle: v.string(),
+  title: v.string(),
+  evidence: v.string(),
+  question: v.string(),
+});
+export type AskedPrinciple = v.InferOutput<typeof AskedPrinciple>;
 
 /** What a language model has asked about one story, and what it found in the answers. */
 const Heard = v.object({
@@ -43,7 +48,7 @@ export type Heard = v.InferOutput<typeof Heard>;
 
 const StoredRound = v.looseObject({
   ...Work.entries,
-  asked: v.optional(v.array(Asked), []),
+  asked: v.optional(v.array(AskedPrinciple), []),
   /** How many questions and follow-ups are answered. */
   step: v.optional(v.number(), 0),
   /** The follow-ups that the ticks have left for each story, by the index of its question. */
@@ -56,11 +61,11 @@ const StoredRound = v.looseObject({
   design: v.optional(v.picklist(['ahead', 'begun', 'skipped'])),
   marks,
 });
-const Round = v.pipe(
+const BehavioralRound = v.pipe(
   StoredRound,
   v.transform((round) => ({ ...round, followUps: round.followUps ?? listStoredFollowUps(round) })),
 );
-export type Round = v.InferOutput<typeof Round>;
+export type BehavioralRound = v.InferOutput<typeof BehavioralRound>;
 
 const WeakSpot = v.object({
   id: v.string(),
@@ -125,7 +130,7 @@ export class Shelf<Item extends Work> {
 }
 
 export const STORIES = new Shelf<Story>('story', Story);
-export const ROUNDS = new Shelf<Round>('round', Round);
+export const ROUNDS = new Shelf<BehavioralRound>('round', BehavioralRound);
 export const PROJECTS = new Shelf<Project>('project', Project);
 
 export function textOf({ texts }: Pick<Work, 'texts'>, field: string): string {

@@ -12,8 +12,8 @@ import { ON_SLOW_MACHINE, outOfMemory, starved, timedOut } from './limits.ts';
 import type { ChildMessage, Job, Openings } from './messages.ts';
 import { watchMemory } from './memory-limit.ts';
 import { prepareJob } from './prepare.ts';
-import { splitIntoParts, ParallelRunner, type Part } from './parallel-runner.ts';
-import { isSlow, Retries, type Attempt } from './retries.ts';
+import { splitIntoParts, ParallelRunner, type CaseGroup } from './parallel-runner.ts';
+import { isSlow, Retries, type GradingAttempt } from './retries.ts';
 import { runWithSecondTry, type RunJob } from './second-try.ts';
 import { watchCalls } from './slow-calls.ts';
 import { isMeasured, longestRun, slowdownOf } from './time-limit.ts';
@@ -135,7 +135,7 @@ class ProcessGrader implements Grader {
     cases: readonly string[],
     request: GradeRequest,
     { debug, urgent }: GradeOptions,
-  ): readonly Part[] {
+  ): readonly CaseGroup[] {
     if (request.isolated) return cases.map((id) => [id]);
     const isWhole = this.options.cores === undefined || debug !== undefined || request.untilFailure;
     return isWhole || cases.length === 0 ? [cases] : splitIntoParts(cases, request.cases, urgent?.cases[0]);
@@ -143,7 +143,7 @@ class ProcessGrader implements Grader {
 
   private async run(
     request: GradeRequest,
-    parts: readonly Part[],
+    parts: readonly CaseGroup[],
     options: GradeOptions,
     retries: Retries,
     builder: EventSink,
@@ -175,7 +175,10 @@ class ProcessGrader implements Grader {
      */
     const used: Spare[] = [];
     const runner = new ParallelRunner(parts, cores, options, (part, sink, stopped, wanted) => {
-      const work = async ({ cases, patience, allowance }: Attempt, events: EventSink): Promise<GradingOutcome> => {
+      const work = async (
+        { cases, patience, allowance }: GradingAttempt,
+        events: EventSink,
+      ): Promise<GradingOutcome> => {
         const supervision = {
           signal: stopped,
           debug,

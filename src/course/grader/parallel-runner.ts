@@ -8,10 +8,10 @@ import type { EventSink } from './verdict-builder.ts';
 import type { GradeEvent, GradeOptions, GradingOutcome, Urgent } from './verdict.ts';
 
 /** The IDs of cases that run together in one job. */
-export type Part = readonly string[];
+export type CaseGroup = readonly string[];
 
 /** @param wanted for a part that runs ahead: settles when the caller asks for it, or no longer will */
-type Run = (part: Part, sink: EventSink, signal: AbortSignal, wanted?: Promise<void>) => Promise<GradingOutcome>;
+type Run = (part: CaseGroup, sink: EventSink, signal: AbortSignal, wanted?: Promise<void>) => Promise<GradingOutcome>;
 
 /** A part that another core has started before the caller asked for it. Its events are buffered until then. */
 interface StartedPart {
@@ -29,9 +29,9 @@ const HEAD_START_MS = 5_000;
 export class ParallelRunner {
   private readonly run: Run;
   private readonly urgent: Urgent | undefined;
-  private readonly waiting: Part[];
-  private readonly started = new Map<Part, StartedPart>();
-  private readonly sinks = new Map<Part, EventSink>();
+  private readonly waiting: CaseGroup[];
+  private readonly started = new Map<CaseGroup, StartedPart>();
+  private readonly sinks = new Map<CaseGroup, EventSink>();
   private readonly stopping = new AbortController();
   private readonly signal: AbortSignal;
   private readonly workers: Promise<void>[];
@@ -43,7 +43,7 @@ export class ParallelRunner {
    * urgent parts than other cores, that core takes its share of them first.
    */
   constructor(
-    parts: readonly Part[],
+    parts: readonly CaseGroup[],
     cores: number,
     { signal, urgent }: GradeOptions,
     run: Run,
@@ -65,7 +65,7 @@ export class ParallelRunner {
   }
 
   /** Runs a part and sends its events to the sink. If the part has already started, its buffered events come first. */
-  async follow(part: Part, sink: EventSink): Promise<GradingOutcome> {
+  async follow(part: CaseGroup, sink: EventSink): Promise<GradingOutcome> {
     if (this.headStart) await this.headStart;
     const started = this.started.get(part);
     if (!started) {
@@ -82,7 +82,7 @@ export class ParallelRunner {
    * Like `follow`, for a caller that needs only the whole verdict. After the first part, which shows whether the code
    * runs at all, its core also takes the longest parts first. The short ones then keep every core busy until the end.
    */
-  async followLongestFirst(part: Part, sink: EventSink): Promise<GradingOutcome> {
+  async followLongestFirst(part: CaseGroup, sink: EventSink): Promise<GradingOutcome> {
     while (this.hasWork && this.waiting.includes(part)) await this.runAhead();
     return this.follow(part, sink);
   }
@@ -109,7 +109,7 @@ export class ParallelRunner {
     return this.hasWork && this.waiting.some((part) => this.isUrgent(part));
   }
 
-  private isUrgent(part: Part): boolean {
+  private isUrgent(part: CaseGroup): boolean {
     return part.some((id) => this.urgent?.cases.includes(id));
   }
 
@@ -144,7 +144,7 @@ export function splitIntoParts(
   cases: readonly string[],
   allCases: readonly string[],
   urgent?: string,
-): readonly Part[] {
+): readonly CaseGroup[] {
   const isQuick = (id: string | undefined): boolean => id !== undefined && allCases.indexOf(id) < allCases.length / 2;
   const parts: string[][] = [];
   for (const [index, id] of cases.entries()) {

@@ -6,7 +6,7 @@ import { starved } from './limits.ts';
 import { TESTS_ENTRY, type Job } from './messages.ts';
 import type { DebugOptions, GradeOptions, GradeRequest, GradingOutcome } from './verdict.ts';
 
-export interface Preparation {
+export interface PrepareOptions {
   /** Builds solutions in languages other than TypeScript. */
   readonly programBuilder?: ProgramBuilder;
   /** Advice for users whose machine is too slow for the time limit. */
@@ -21,7 +21,7 @@ export interface Preparation {
  */
 export async function prepareJob(
   request: GradeRequest,
-  { programBuilder, onSlowMachine, debug, onWithdrawn }: Preparation,
+  { programBuilder, onSlowMachine, debug, onWithdrawn }: PrepareOptions,
 ): Promise<{ readonly job: Job } | { readonly outcome: GradingOutcome }> {
   const { language } = request;
   if (debug && language && !language.debug)

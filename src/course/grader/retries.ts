@@ -2,14 +2,14 @@
 import { availableParallelism } from 'node:os';
 import { CaseTracker } from './case-tracker.ts';
 import { starved } from './limits.ts';
-import type { Part } from './parallel-runner.ts';
+import type { CaseGroup } from './parallel-runner.ts';
 import { ELAPSED_ALLOWANCE, isMeasured, PATIENCE, watchIdleCores } from './time-limit.ts';
 import type { Turns } from './turns.ts';
 import type { EventSink } from './verdict-builder.ts';
 import type { GradingOutcome } from './verdict.ts';
 
-export interface Attempt {
-  readonly cases: Part;
+export interface GradingAttempt {
+  readonly cases: CaseGroup;
   /** Where the limit counts CPU time, the job may take this many times as long in wall-clock time. */
   readonly patience: number;
   /** As in `Job`. */
@@ -39,13 +39,13 @@ export class Retries {
    * retrying each in turn would keep the learner waiting for results that are then dropped
    */
   async run(
-    part: Part,
+    part: CaseGroup,
     sink: EventSink,
     wanted: Promise<void> | undefined,
-    run: (attempt: Attempt, sink: EventSink) => Promise<GradingOutcome>,
+    run: (attempt: GradingAttempt, sink: EventSink) => Promise<GradingOutcome>,
   ): Promise<GradingOutcome> {
     const tracker = new CaseTracker(sink);
-    const attempt = async (how: Attempt) => {
+    const attempt = async (how: GradingAttempt) => {
       const countIdleCores = this.countsElapsedTime ? watchIdleCores() : undefined;
       const outcome = await run(how, tracker.startProcess());
       return { outcome, wasBusy: countIdleCores !== undefined && countIdleCores() < SPARE_CORES };

@@ -3,12 +3,12 @@
  * a new process.
  */
 import { CaseTracker } from './case-tracker.ts';
-import type { Part } from './parallel-runner.ts';
+import type { CaseGroup } from './parallel-runner.ts';
 import { VerdictBuilder, type EventSink } from './verdict-builder.ts';
 import type { GradeRequest, GradingOutcome, Interruption } from './verdict.ts';
 
 type Run = (request: GradeRequest, sink: EventSink) => Promise<GradingOutcome>;
-type RunPart = (part: Part, sink: EventSink) => Promise<GradingOutcome>;
+type RunPart = (part: CaseGroup, sink: EventSink) => Promise<GradingOutcome>;
 
 /**
  * After a method has hung, the next case gets only this share of the time limit. The same method usually hangs again,
@@ -23,7 +23,7 @@ const MIN_SECONDS = 1;
  * @returns the first outcome that ended a case early, or the reason why no case can run
  */
 export async function runIsolated(
-  parts: readonly Part[],
+  parts: readonly CaseGroup[],
   untilFailure: boolean,
   sink: EventSink,
   run: RunPart,
@@ -45,7 +45,7 @@ export async function runIsolated(
 }
 
 /** Runs one part after another as if they were one job, which ends with the first part that doesn't complete. */
-export async function runParts(parts: readonly Part[], sink: EventSink, run: RunPart): Promise<GradingOutcome> {
+export async function runParts(parts: readonly CaseGroup[], sink: EventSink, run: RunPart): Promise<GradingOutcome> {
   const tracker = new CaseTracker(sink);
   for (const part of parts) {
     const outcome = await run(part, tracker.startProcess());

@@ -30,14 +30,14 @@ export function formatError({ message, location: { file, line } }: CompilerError
   return `${file}:${line}: ${message}`;
 }
 
-export interface Hint {
+export interface FailureHint {
   readonly text: string;
   /** Whether it was written for the whole case, so that nothing in the run points to it. */
   readonly isGeneral: boolean;
 }
 
 /** The hint of the check that failed, or else its case's first one, which doesn't fit an exception or a limit. */
-export function hintOf(result: CaseResult, testCase: Hinted | undefined): Hint | undefined {
+export function hintOf(result: CaseResult, testCase: Hinted | undefined): FailureHint | undefined {
   const text = result.hint ?? (failsCheck(result) ? testCase?.hints?.[0] : undefined);
   return text ? { text, isGeneral: result.hint === undefined } : undefined;
 }

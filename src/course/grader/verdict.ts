@@ -11,7 +11,7 @@ export interface Location {
   readonly column: number;
 }
 
-export interface Frame extends Location {
+export interface StackFrame extends Location {
   readonly name: string;
 }
 
@@ -42,7 +42,7 @@ export interface CaseResult {
   readonly namedMethod?: Location | undefined;
   /** The compiler's errors after the first, which is in `message` and `location`. */
   readonly otherErrors?: readonly CompilerError[] | undefined;
-  readonly stack?: readonly Frame[] | undefined;
+  readonly stack?: readonly StackFrame[] | undefined;
   readonly account?: Account | undefined;
   /** In a case without a simulation, the call for a debugger to stop in: that of the named method, or else the last. */
   readonly callNumber?: number | undefined;

@@ -8,14 +8,14 @@ import {
   type ReviewedPoint,
 } from '../../shared/contract/course/questions.ts';
 import { memoized } from '../../shared/util/memoized.ts';
-import { checkEstimates, type Quantity } from '../practice/estimates.ts';
+import { checkEstimates, type EstimatedQuantity } from '../practice/estimates.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
 import type { Marks } from './coverage.ts';
 import { isWritten, pointsOf, type Answered } from './material.ts';
 import type { Question } from '../pack/model.ts';
 import { stepsOf } from '../practice/interview.ts';
 import { coveredBy, feedbackOn, isCovered } from '../practice/questions.ts';
-import { entryFor, type Entry } from './entry.ts';
+import { entryFor, type DesignEntry } from './entry.ts';
 
 /** The stored answers and their marks, each by the id of the question. */
 export const SavedAnswers = v.object({
@@ -47,7 +47,7 @@ export interface ScoredPoint {
 /** Feedback is cached, because grading renders the solution and may search a flow. */
 const graded = memoized((_answers: SavedAnswers['answers']) => new Map<string, Feedback | null>());
 
-export class Answers {
+export class InterviewAnswers {
   readonly asked: readonly Asked[];
   private readonly saved: SavedAnswers;
   private readonly outcomes: Outcomes;
@@ -97,7 +97,7 @@ export class Answers {
    * The design at the scenario and at each change of its conditions. It stays the same until the candidate changes it.
    * @param sketch what was drawn in a conversation
    */
-  entries(sketch: string): Entry[] {
+  entries(sketch: string): DesignEntry[] {
     const [scenario] = this.asked;
     if (!scenario) return [];
     const drawn = this.asked.map((asked, index) => {
@@ -252,7 +252,7 @@ export class Answers {
    * @throws UserError if something isn't a number
    */
   private checked(asked: Asked, answer: Answer | null): NonNullable<Feedback['estimates']> {
-    const known = new Map<string, Quantity>();
+    const known = new Map<string, EstimatedQuantity>();
     for (const earlier of this.askedUpTo(asked).slice(0, -1))
       checkEstimates(estimatesOf(earlier.question), numbersOf(this.to(earlier)), known);
     return checkEstimates(estimatesOf(asked.question), numbersOf(answer), known);

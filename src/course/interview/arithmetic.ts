@@ -4,9 +4,9 @@
  */
 import { claimsEquality } from './formulas/claims.ts';
 import { correctionOf } from './formulas/corrections.ts';
-import { parseFormulas, type Formula, type Side } from './formulas/parse.ts';
+import { parseFormulas, type Formula, type EquationSide } from './formulas/parse.ts';
 import { quantityAt } from './formulas/quantities.ts';
-import { recalculate, type Context } from './formulas/recalculate.ts';
+import { recalculate, type FormulaContext } from './formulas/recalculate.ts';
 
 const SENTENCE_END = /[\n\r\u2028\u2029]|(?<!\b(?:approx|avg|max|min|vs|e\.g|i\.e))[.!?]\s/u;
 /** How many characters around a formula are searched for what it leaves out. */
@@ -54,7 +54,7 @@ function wrongSteps(formula: Formula, sentence: string): string[] {
   });
 }
 
-function correctionOfStep(left: Side, right: Side, context: Context): string | undefined {
+function correctionOfStep(left: EquationSide, right: EquationSide, context: FormulaContext): string | undefined {
   const [result] = right.operands;
   if ('operands' in result || !claimsEquality(left, result)) return undefined;
   // People calculate on from a result: "500M × 300 B = 150 GB × 365 = 55 TB".

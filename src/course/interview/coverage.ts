@@ -1,7 +1,7 @@
 /** Decides which points of a rubric an answer covers. The candidate marks them, and the answer's length limits how many count. */
 
 /** A sentence of an answer, and how many points it can cover. */
-export interface Sentence {
+export interface AnswerSentence {
   readonly text: string;
   readonly points: number;
 }
@@ -17,7 +17,7 @@ const LINE_OR_NUMBER =
   /[\n\r\u2028\u2029]|(?<=[\p{L}\p{N}][.!?])(?<!\b(?:approx|avg|max|min|vs|ca|no|e\.g|i\.e)\.)\s+(?=\d)/u;
 
 /** The sentences of an answer. Lines end sentences as well, because answers contain lists. */
-export function splitSentences(answer: string): Sentence[] {
+export function splitSentences(answer: string): AnswerSentence[] {
   // The first segmenter loads Unicode's rules, which Home and the lessons would otherwise wait for.
   const segmenter = new Intl.Segmenter('en', { granularity: 'sentence' });
   return answer

@@ -5,7 +5,7 @@ import { conditionsOf } from '../pack/design-questions/design-questions.ts';
 import type { Question } from '../pack/model.ts';
 
 /** A drawing, and what it is judged against. */
-export interface Entry {
+export interface DesignEntry {
   /** The id of the question or the turn. */
   readonly id: string;
   /** What the interviewer has changed; empty for the question itself. */
@@ -21,7 +21,7 @@ export interface Entry {
  * the conditions.
  * @param turn the turn's index
  */
-export function entryFor(id: string, drawing: string, question: Question, turn?: number): Entry | undefined {
+export function entryFor(id: string, drawing: string, question: Question, turn?: number): DesignEntry | undefined {
   if (question.kind !== 'design') return undefined;
   const conditions = conditionsOf(question, turn);
   const design = isBlank(drawing) ? '' : drawing;

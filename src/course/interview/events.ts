@@ -1,13 +1,13 @@
 /** What can happen to an interview, and what it asks its host to do. */
 import type { ChallengeMove, TrialResult } from '../../shared/contract/interview/challenge-step.ts';
-import type { Mark } from '../../shared/contract/interview/comparison.ts';
+import type { PointMark } from '../../shared/contract/interview/comparison.ts';
 import type { Answer, Level } from '../../shared/contract/course/questions.ts';
 import type { Correction, Format, Notes, StageWork } from '../../shared/contract/interview/stages.ts';
 import type { Marker } from '../progress/open-answers.ts';
 import type { Asked } from './answers.ts';
 import type { Marks } from './coverage.ts';
-import type { Review } from './review.ts';
-import type { Result, Run } from './talk/conversation.ts';
+import type { ModelReview } from './review.ts';
+import type { RunResult, ConversationRun } from './talk/conversation.ts';
 import type { LinkedMock } from './talk/linked.ts';
 
 export type InterviewEvent =
@@ -22,13 +22,13 @@ export type InterviewEvent =
   | { kind: 'answer'; answer: Answer }
   | { kind: 'converse'; model: string; level: Level }
   /** The learner's own assistant has led the whole interview, and its runs were repeated here. */
-  | { kind: 'ledElsewhere'; mock: LinkedMock; runs: Run[] }
+  | { kind: 'ledElsewhere'; mock: LinkedMock; runs: ConversationRun[] }
   | { kind: 'say'; text: string; design: string; model: string }
   /** Asks a language model for what it still has to do, even beyond the limit on requests. */
   | { kind: 'askAgain'; model?: string | undefined }
   | { kind: 'showRun'; run: number | null }
   /** A conversation's run has ended. A text says why it has failed. */
-  | { kind: 'played'; result: Result | string }
+  | { kind: 'played'; result: RunResult | string }
   | { kind: 'endConversation'; text: string; design: string }
   | { kind: 'write' }
   | { kind: 'move'; step: string; move: ChallengeMove; design: string }
@@ -36,14 +36,14 @@ export type InterviewEvent =
   | { kind: 'ran'; result: TrialResult | undefined }
   | { kind: 'mark'; marks: Marks }
   /** Marks a row of the comparison, or takes its mark back. */
-  | { kind: 'compare'; row: string; mark: Mark | null }
+  | { kind: 'compare'; row: string; mark: PointMark | null }
   // The following events come from a language model.
   /** A model has taken a request, with so many input tokens. */
   | { kind: 'sent'; tokens: number }
   | { kind: 'replied'; text: string }
-  | { kind: 'reviewed'; review: Review; level: Level | null; practice: string[] };
+  | { kind: 'reviewed'; review: ModelReview; level: Level | null; practice: string[] };
 
-export type Effect =
+export type InterviewEffect =
   | { kind: 'keepText'; asked: Asked; text: string }
   /** `isRight` is null for an answer that still has to be marked. */
   | { kind: 'record'; asked: Asked; isRight: boolean | null; markedBy?: Marker }

@@ -2,10 +2,10 @@
 import { wrongNumbers } from './arithmetic.ts';
 import { splitSentences } from './coverage.ts';
 import type { Answered } from './material.ts';
-import { overlap, Words, type Span } from './quotes.ts';
+import { overlap, Words, type WordRange } from './quotes.ts';
 
 /** The candidate's words, or why the proposed ones don't count. */
-export type Finding =
+export type QuoteFinding =
   | { readonly quote: string }
   /** `isTaken` means that the words would count, but already count for another point. */
   | { readonly objection: string; readonly isTaken?: true };
@@ -32,9 +32,9 @@ export function numeralsIn(text: string): string[] {
 }
 
 /** The words of some answers. One sentence can make several points, but each word is evidence for one at most. */
-export class Evidence {
+export class AnswerEvidence {
   private readonly words: Words;
-  private readonly used: Span[] = [];
+  private readonly used: WordRange[] = [];
 
   constructor(steps: readonly Answered[]) {
     // A conversation is one answer to all of its questions.
@@ -44,7 +44,7 @@ export class Evidence {
   }
 
   /** @param point the point's line of the rubric */
-  take(point: string, quote: string): Finding {
+  take(point: string, quote: string): QuoteFinding {
     const spans = this.words.spansOf(quote);
     const [first] = spans;
     if (!first) return { objection: "The model's quote isn't in your answer." };
@@ -58,7 +58,7 @@ export class Evidence {
   }
 
   /** A quote may run into the next sentence, as when a candidate asks a question and answers it. */
-  private objectionTo(span: Span, point: string): string | undefined {
+  private objectionTo(span: WordRange, point: string): string | undefined {
     const sentences = this.words.passagesOf(span);
     if (sentences.every((each) => QUESTION.test(each)) && !WANTS_QUESTION.test(point))
       return "A question doesn't make this point.";

@@ -1,22 +1,22 @@
 /** Reads the state of an interview in its context. It never changes; `step` makes the next one. */
 import type { Level } from '../../shared/contract/course/questions.ts';
-import { Answers, type Asked } from './answers.ts';
-import type { Flaw } from './challenges/walked.ts';
+import { InterviewAnswers, type Asked } from './answers.ts';
+import type { WalkthroughFlaw } from './challenges/walked.ts';
 import type { ChallengeRecord } from './challenges/record.ts';
-import type { Entry } from './entry.ts';
+import type { DesignEntry } from './entry.ts';
 import { isWritten, type WrittenQuestion } from './material.ts';
 import { areDecisive } from './report/standings.ts';
 import { Stages } from './stages/stages.ts';
 import type { Context, InterviewSet, State } from './state.ts';
 import type { InterviewStep } from './steps.ts';
-import type { Conversation, Line } from './talk/conversation.ts';
+import type { Conversation, ConversationLine } from './talk/conversation.ts';
 
 export class Interview {
   readonly state: State;
   readonly context: Context;
   readonly set: InterviewSet;
   readonly phase: InterviewStep;
-  readonly answers: Answers;
+  readonly answers: InterviewAnswers;
   /** The interview's stages. They are undefined unless the candidate has chosen a format with stages. */
   readonly stages: Stages | undefined;
 
@@ -28,7 +28,7 @@ export class Interview {
     const first = this.set.questions[0]!;
     this.stages = state.stages && isWritten(first.question) ? new Stages(first.question, state.stages) : undefined;
     const questions = this.stages ? [{ ...first, question: this.stages.question }] : this.set.questions;
-    this.answers = new Answers(questions, state, context.outcomes);
+    this.answers = new InterviewAnswers(questions, state, context.outcomes);
   }
 
   with(changes: Partial<State>): Interview {
@@ -63,7 +63,7 @@ export class Interview {
   }
 
   /** The flaws that the walk-through found, and that are still open. */
-  get flaws(): readonly Flaw[] {
+  get flaws(): readonly WalkthroughFlaw[] {
     return this.state.walked?.flaws ?? [];
   }
 
@@ -72,7 +72,7 @@ export class Interview {
     return this.state.design || (this.entries.at(-1)?.design ?? '');
   }
 
-  get said(): Line[] {
+  get said(): ConversationLine[] {
     return this.state.conversation?.said ?? [];
   }
 
@@ -123,7 +123,7 @@ export class Interview {
   }
 
   /** The design under the scenario and under each change, as it was drawn. */
-  get entries(): readonly Entry[] {
+  get entries(): readonly DesignEntry[] {
     return this.answers.entries(this.state.conversation?.board ?? '');
   }
 }

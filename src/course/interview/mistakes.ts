@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { Question } from '../pack/model.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
-import { historyOf, type History } from './deep-dives/history.ts';
+import { historyOf, type DiveHistory } from './deep-dives/history.ts';
 import { scenarioOf, type PastChallenge, type PastInterview } from './past.ts';
 
 export interface Mistakes {
@@ -11,7 +11,7 @@ export interface Mistakes {
   /** What the latest flow did, if it was unsafe at first. */
   readonly flow?: string | undefined;
   /** The answers behind the mistakes, which tell the probes that need review from those that are solved. */
-  readonly history?: History;
+  readonly history?: DiveHistory;
 }
 
 const mistake = v.optional(v.string());

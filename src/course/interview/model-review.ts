@@ -1,7 +1,7 @@
 /** A language model's review of a mock interview, as it is stored and as the panel shows it. */
 import * as v from 'valibot';
 import { Level, Reviewed, ReviewedPoint } from '../../shared/contract/course/questions.ts';
-import type { Flaw } from './challenges/walked.ts';
+import type { WalkthroughFlaw } from './challenges/walked.ts';
 import type { ChallengeRecord } from './challenges/record.ts';
 import { LEVEL_NAMES, Opinion } from './review.ts';
 
@@ -24,7 +24,7 @@ export function withoutStep({ points, ...review }: SavedReview, step: string): S
 /** What our own checks have found. */
 interface Checks {
   readonly challenges: readonly ChallengeRecord[];
-  readonly flaws: readonly Flaw[];
+  readonly flaws: readonly WalkthroughFlaw[];
 }
 
 export function viewOfReview({ points, summary, practice }: SavedReview, step: string): Reviewed {

@@ -8,7 +8,7 @@ import { Numbers } from '../../design/checks/challenges/numbers.ts';
 import type { Approach, Dive, Probe } from '../pack/deep-dives/dive.ts';
 import { renderSnippet } from '../pack/markdown/markdown.ts';
 import { printablePage } from '../pack/markdown/printable-page.ts';
-import { checkEstimates, type Quantity } from '../practice/estimates.ts';
+import { checkEstimates, type EstimatedQuantity } from '../practice/estimates.ts';
 import { scenarioName } from '../practice/interview.ts';
 import { pointsOf, type WrittenQuestion } from './material.ts';
 
@@ -66,7 +66,7 @@ export function partnerSheet(question: WrittenQuestion, dives: readonly Dive[]):
 
 /** Lists the estimates as a candidate would work them out with the usual value for each assumption. */
 function estimateRows({ estimates }: WrittenQuestion): Row[] {
-  const usual = new Map<string, Quantity>();
+  const usual = new Map<string, EstimatedQuantity>();
   checkEstimates(estimates, [], usual);
   const given = estimates.map(({ id }) => String(usual.get(id)?.value));
   return checkEstimates(estimates, given, new Map()).map(({ ask, because }) => [ask, because]);

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { STANDINGS } from '../../shared/contract/design/challenge.ts';
 import { Grade } from '../../shared/contract/interview/scorecard.ts';
 import { migratePast } from './legacy/past/index.ts';
-import { findGaps, readRecord, type Gap } from './report/gaps.ts';
+import { findGaps, readRecord, type InterviewGap } from './report/gaps.ts';
 import { headlineOf } from './report/headline.ts';
 import type { MarkedRow } from './report/marks.ts';
 import { hasTooManySkips } from './report/outcome.ts';
@@ -90,7 +90,7 @@ export function headlineOfMock({ challenges, panel }: PastInterview): string | u
 }
 
 /** What went wrong or was left out in a mock, the most important first. */
-export function gapsOfMock({ challenges, panel }: PastInterview): Gap[] {
+export function gapsOfMock({ challenges, panel }: PastInterview): InterviewGap[] {
   return challenges ? findGaps(readRecord(panel)) : [];
 }
 

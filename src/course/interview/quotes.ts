@@ -1,7 +1,7 @@
 /** Finds a language model's quotes in what a candidate said. Only words count, because models change the punctuation. */
 
 /** The indexes of a quote's first word, and of the word after its last. */
-export interface Span {
+export interface WordRange {
   readonly from: number;
   readonly to: number;
 }
@@ -29,7 +29,7 @@ export class Words {
   }
 
   /** Finds every place that has these words. A very short quote has to be a whole passage. */
-  spansOf(quote: string, shortest = SHORTEST_QUOTE): Span[] {
+  spansOf(quote: string, shortest = SHORTEST_QUOTE): WordRange[] {
     const wanted = (quote.match(WORD) ?? []).map(plain);
     if (wanted.length === 0) return [];
     return [...this.words.keys()]
@@ -39,14 +39,14 @@ export class Words {
   }
 
   /** The passages that a span touches. */
-  passagesOf({ from, to }: Span): string[] {
+  passagesOf({ from, to }: WordRange): string[] {
     return this.passages.slice(this.words[from]!.passage, this.words[to - 1]!.passage + 1);
   }
 
   /**
    * Returns a span's text as the candidate wrote it, with the punctuation of each end of a passage that it includes.
    */
-  textOf(span: Span): string {
+  textOf(span: WordRange): string {
     const texts = this.passagesOf(span);
     if (!this.isEdge(span.to)) texts.push(texts.pop()!.slice(0, this.words[span.to - 1]!.end));
     if (!this.isEdge(span.from)) texts.unshift(texts.shift()!.slice(this.words[span.from]!.start));
@@ -66,7 +66,7 @@ export class Words {
   }
 }
 
-export function overlap(one: Span, other: Span): boolean {
+export function overlap(one: WordRange, other: WordRange): boolean {
   return one.from < other.to && other.from < one.to;
 }
 

@@ -11,11 +11,11 @@ import type { Asked } from './answers.ts';
 import { finishRun } from './challenges/attempts.ts';
 import { advance, idOfStep, makeMove } from './challenges/round.ts';
 import { buildInterviewAgenda } from './challenges/scenario.ts';
-import type { Effect, InterviewEvent } from './events.ts';
+import type { InterviewEffect, InterviewEvent } from './events.ts';
 import { Interview } from './interview.ts';
 import { isWritten } from './material.ts';
 import { withoutStep } from './model-review.ts';
-import { findRow, type Row } from './report/comparison.ts';
+import { findRow, type MarkableRow } from './report/comparison.ts';
 import { isOpenFlaw } from './report/outcome.ts';
 import { areDecisive, isCleared } from './report/standings.ts';
 import { metPoints } from './review.ts';
@@ -27,7 +27,7 @@ import { beginConversation, endAsLedElsewhere, endConversation, goOnInWriting, w
 import { advanceConversation, isAtLimit } from './talk/turns.ts';
 
 /** Handles an event in one phase. Returns undefined for an event that its phase doesn't take. It adds to `effects`. */
-type Handler = (interview: Interview, event: InterviewEvent, effects: Effect[]) => Interview | undefined;
+type Handler = (interview: Interview, event: InterviewEvent, effects: InterviewEffect[]) => Interview | undefined;
 
 const HANDLERS: Readonly<Record<InterviewStep['kind'], Handler>> = {
   choosing: atStart,
@@ -43,9 +43,13 @@ const HANDLERS: Readonly<Record<InterviewStep['kind'], Handler>> = {
  * The state after an event, and what the host has to do. A late event, such as a second click, returns the same state.
  * @throws UserError if what the candidate has handed in doesn't fit
  */
-export function step(state: State, event: InterviewEvent, context: Context): { state: State; effects: Effect[] } {
+export function step(
+  state: State,
+  event: InterviewEvent,
+  context: Context,
+): { state: State; effects: InterviewEffect[] } {
   const before = new Interview(state, context);
-  const effects: Effect[] = [];
+  const effects: InterviewEffect[] = [];
   const handled = inAnyPhase(before, event) ?? HANDLERS[before.phase.kind](before, event, effects);
   if (!handled) return { state, effects };
   const after = settle(handled);
@@ -106,7 +110,7 @@ function show(interview: Interview, question: number): Interview {
   return interview.with({ current: Math.min(question, interview.answers.reached - 1) });
 }
 
-function atStart(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+function atStart(interview: Interview, event: InterviewEvent, effects: InterviewEffect[]): Interview | undefined {
   if (event.kind === 'answer') return give(interview.with({ steps: WRITTEN_STEPS }), event.answer, effects);
   return event.kind === 'begin' && interview.canHaveStages ? beginStages(interview, event.format) : undefined;
 }
@@ -121,7 +125,7 @@ function beginStages(interview: Interview, format: Format): Interview {
 }
 
 /** Answers the question that is shown, and shows the next open one. Only the first answer counts. */
-function give(interview: Interview, answer: Answer, effects: Effect[]): Interview | undefined {
+function give(interview: Interview, answer: Answer, effects: InterviewEffect[]): Interview | undefined {
   const { answers, shown, state } = interview;
   answers.validate(shown, answer);
   if (answers.to(shown)) return undefined;
@@ -131,11 +135,11 @@ function give(interview: Interview, answer: Answer, effects: Effect[]): Intervie
   return show(answered, open.find((index) => index > state.current) ?? open[0] ?? 0);
 }
 
-function inQuestions(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+function inQuestions(interview: Interview, event: InterviewEvent, effects: InterviewEffect[]): Interview | undefined {
   return event.kind === 'answer' ? give(interview, event.answer, effects) : undefined;
 }
 
-function inStage(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+function inStage(interview: Interview, event: InterviewEvent, effects: InterviewEffect[]): Interview | undefined {
   const stages = interview.stages!;
   if (event.kind === 'converse') return interview.canTalk ? beginConversation(interview, event) : undefined;
   if (event.kind === 'ledElsewhere') {
@@ -159,7 +163,7 @@ function inStage(interview: Interview, event: InterviewEvent, effects: Effect[])
 }
 
 /** The stages up to the design make one answer to the scenario. */
-function handIn(interview: Interview, { design }: StageWork, effects: Effect[]): Interview | undefined {
+function handIn(interview: Interview, { design }: StageWork, effects: InterviewEffect[]): Interview | undefined {
   const stages = interview.stages!;
   const text = textOf(interview);
   if (text === '' && isBlank(design)) throw new UserError('Draw your design first, or explain it.');
@@ -172,7 +176,7 @@ function textOf({ said, stages }: Interview): string {
   return [answerOf(said), stages!.text].join('\n\n').trim();
 }
 
-function inTalk(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+function inTalk(interview: Interview, event: InterviewEvent, effects: InterviewEffect[]): Interview | undefined {
   if (event.kind === 'write') return goOnInWriting(interview);
   const conversation = advanceConversation(interview, event);
   if (conversation?.awaited?.kind !== 'feedback') return conversation && interview.with({ conversation });
@@ -200,7 +204,7 @@ function inChallenges(interview: Interview, event: InterviewEvent): Interview | 
 }
 
 /** Results are recorded only now, because the tree shows them at once. */
-function beginReview(interview: Interview, effects: Effect[]): Interview {
+function beginReview(interview: Interview, effects: InterviewEffect[]): Interview {
   const { answers, scenario, challenges, flaws, level, isGuided, isSpoken, stages } = interview;
   const wrongEstimates = answers.numbers().estimates.filter(({ right }) => right === false).length;
   // The lists refresh when the progress changes, and read the stored interview then.
@@ -222,7 +226,7 @@ function beginReview(interview: Interview, effects: Effect[]): Interview {
   return ended;
 }
 
-function inReview(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+function inReview(interview: Interview, event: InterviewEvent, effects: InterviewEffect[]): Interview | undefined {
   const { state, answers, shown } = interview;
   if (event.kind === 'mark') {
     const covered = answers.coveredBy(shown, event.marks);
@@ -249,7 +253,7 @@ function inReview(interview: Interview, event: InterviewEvent, effects: Effect[]
 }
 
 /** The review of a conversation is there at once, and the interviewer's feedback joins it. */
-function awaitFeedback(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+function awaitFeedback(interview: Interview, event: InterviewEvent, effects: InterviewEffect[]): Interview | undefined {
   const conversation = advanceConversation(interview, event);
   if (!conversation) return undefined;
   const { feedback } = conversation;
@@ -273,9 +277,9 @@ function withMark(
 /** A point that the candidate's answer makes also counts toward its rubric. */
 function tick(
   interview: Interview,
-  { asked, index }: NonNullable<Row['point']>,
+  { asked, index }: NonNullable<MarkableRow['point']>,
   isMade: boolean,
-  effects: Effect[],
+  effects: InterviewEffect[],
 ): Interview {
   const { state, answers } = interview;
   const marks = answers.marksOf(asked).map((mark, place) => (place === index ? isMade : mark === true));
@@ -289,7 +293,7 @@ function cover(
   asked: Asked,
   covered: readonly number[],
   markedBy: Marker,
-  effects: Effect[],
+  effects: InterviewEffect[],
 ): Interview {
   const { id, question, isTurn } = asked;
   // A design's checklist is ticked a point at a time, so too few ticks are no wrong answer yet.
@@ -300,7 +304,7 @@ function cover(
 }
 
 /** Stores the review. Neither the learner's marks nor a language model's change a standing or a verdict. */
-function conclude(interview: Interview, effects: Effect[]): Interview {
+function conclude(interview: Interview, effects: InterviewEffect[]): Interview {
   effects.push({ kind: 'keepInterview' });
   return interview;
 }

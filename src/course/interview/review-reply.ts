@@ -35,7 +35,7 @@ const Part = v.object({
   summary: Text,
 });
 
-export interface Claims {
+export interface ReviewClaims {
   /** The claimed points, by their numbers in the prompt. */
   readonly points: ReadonlyMap<number, ClaimedPoint>;
   readonly hire: boolean | undefined;
@@ -44,7 +44,7 @@ export interface Claims {
 }
 
 /** What a language model's replies claim. Where the model says something twice, its last word counts. */
-export function claimsIn(replies: readonly string[]): Claims {
+export function claimsIn(replies: readonly string[]): ReviewClaims {
   const objects = replies.flatMap(extractJsonObjects);
   const parts = objects.map((object) => v.parse(Part, object));
   // After a stray brace, points stand outside of their list.

@@ -6,15 +6,15 @@ import * as v from 'valibot';
 import type { Level, ReviewedPoint } from '../../shared/contract/course/questions.ts';
 import type { DistributedSystemsTopic } from '../pack/model.ts';
 import { controlPoints } from './controls.ts';
-import { Evidence, type Finding } from './evidence.ts';
+import { AnswerEvidence, type QuoteFinding } from './evidence.ts';
 import { ABOUT_QUOTES, formatMaterial, pointsOf, quoted, type Answered } from './material.ts';
-import { claimsIn, type ClaimedPoint, type Claims } from './review-reply.ts';
+import { claimsIn, type ClaimedPoint, type ReviewClaims } from './review-reply.ts';
 
 /** Whether the model would hire the candidate, or that it was caught awarding a control point. */
 export const Opinion = v.picklist(['hire', 'no-hire', 'flattery']);
 export type Opinion = v.InferOutput<typeof Opinion>;
 
-export interface Review {
+export interface ModelReview {
   /** For each question, its points in the order of the rubric. */
   readonly points: readonly (readonly ReviewedPoint[])[];
   /** Says what is right, missing and wrong. */
@@ -115,7 +115,7 @@ export function gapsInReview(replies: readonly string[], { answers, level }: Rev
  * Keeps what is usable in a reply and its correction. A point that the model left out stays unjudged.
  * @returns undefined if it judged no point
  */
-export function readReview(replies: readonly string[], { answers: steps }: ReviewRequest): Review | undefined {
+export function readReview(replies: readonly string[], { answers: steps }: ReviewRequest): ModelReview | undefined {
   const { points: claimed, hire, practice, summary } = claimsIn(replies);
   const entryFor = (index: number) => claimed.get(index + 1);
   const rubric = steps.flatMap(({ question }) => pointsOf(question));
@@ -142,10 +142,10 @@ export function readReview(replies: readonly string[], { answers: steps }: Revie
 }
 
 /** What the quotes of the awarded points show, by the points' numbers. Essential points get the first pick. */
-function findingsOn(steps: readonly Answered[], claimed: Claims['points']): Map<number, Finding> {
-  const evidence = new Evidence(steps);
+function findingsOn(steps: readonly Answered[], claimed: ReviewClaims['points']): Map<number, QuoteFinding> {
+  const evidence = new AnswerEvidence(steps);
   const rubric = [...steps.flatMap(({ question }) => pointsOf(question)).entries()];
-  const findings = new Map<number, Finding>();
+  const findings = new Map<number, QuoteFinding>();
   for (const [index, { text }] of rubric.toSorted(([, one], [, other]) => +other.isEssential - +one.isEssential)) {
     const entry = claimed.get(index + 1);
     if (entry && entry.verdict !== 'missed') findings.set(entry.point, evidence.take(text, entry.quote));
@@ -153,7 +153,7 @@ function findingsOn(steps: readonly Answered[], claimed: Claims['points']): Map<
   return findings;
 }
 
-function verifyPoint(entry: ClaimedPoint | undefined, finding: Finding | undefined): ReviewedPoint {
+function verifyPoint(entry: ClaimedPoint | undefined, finding: QuoteFinding | undefined): ReviewedPoint {
   if (!entry) return { verdict: null, quote: '', note: 'The model left this point out.' };
   const { verdict, note } = entry;
   if (!finding) return { verdict, quote: '', note };

@@ -1,13 +1,13 @@
 /** The state of an interview, which is stored, and its context, which isn't. */
 import * as v from 'valibot';
 import type { PosedQuestion } from '../../shared/contract/interview/any-question.ts';
-import { Decision, Level } from '../../shared/contract/course/questions.ts';
+import { StoredVerdict, Level } from '../../shared/contract/course/questions.ts';
 import type { Dive } from '../pack/deep-dives/dive.ts';
 import type { DesignDrill } from '../pack/design-drills/drill.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
 import { SavedAnswers, type Outcomes } from './answers.ts';
 import type { Agenda } from './challenges/agenda.ts';
-import { Round } from './challenges/round.ts';
+import { ChallengeRound } from './challenges/round.ts';
 import type { Mistakes } from './mistakes.ts';
 import { SavedReview } from './model-review.ts';
 import { MarkedRow } from './report/marks.ts';
@@ -27,7 +27,7 @@ export const State = v.object({
   ...SavedAnswers.entries,
   stages: v.optional(SavedStages),
   conversation: v.optional(Conversation),
-  ...Round.entries,
+  ...ChallengeRound.entries,
   review: v.optional(SavedReview),
   /** How many typed estimates were wrong when it ended, for the lists, which don't have the scenario to check them. */
   wrongEstimates: v.optional(v.number()),
@@ -36,7 +36,7 @@ export const State = v.object({
   /** The level that the learner was preparing for when it ended. */
   level: v.optional(Level),
   /** The frozen verdict of an interview that an earlier version has ended. */
-  decision: v.optional(Decision),
+  decision: v.optional(StoredVerdict),
 });
 export type State = v.InferOutput<typeof State>;
 

@@ -12,12 +12,12 @@ import { isInterviewQuestion } from '../pack/interview-questions.ts';
 import type { DistributedSystemsTopic, Question } from '../pack/model.ts';
 import { cruxOf, titleOf as titleOfScenario } from '../practice/interview.ts';
 import type { Mistake } from './mistake.ts';
-import { linesUnder, proseIn, ruleFor, type Sources } from './rules.ts';
+import { linesUnder, proseIn, ruleFor, type RuleSources } from './rules.ts';
 
 /** More answers than this can't be rehearsed on the last evening. */
 const MAX_ANSWERS = 4;
 
-export interface Entry {
+export interface PageEntry {
   readonly title: string;
   /** A remark that stands after the title. */
   readonly note?: string;
@@ -26,7 +26,7 @@ export interface Entry {
   readonly questions?: readonly string[];
 }
 
-export interface Section {
+export interface PageSection {
   readonly title: string;
   /**
    * How many of its entries are printed for one of an ordinary section, if they don't all fit.
@@ -34,10 +34,10 @@ export interface Section {
    */
   readonly weight: number;
   /** The section's entries, the most important first. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly PageEntry[];
 }
 
-export interface Material extends Sources {
+export interface Material extends RuleSources {
   /** The open mistakes, the latest first. */
   readonly mistakes: readonly Mistake[];
   readonly stories: readonly Story[];
@@ -53,7 +53,7 @@ export interface Material extends Sources {
 }
 
 /** Builds the sections that have entries. */
-export function sectionsFor(material: Material): Section[] {
+export function sectionsFor(material: Material): PageSection[] {
   const { mistakes, stories, projects, studied, minutes, principles, limits } = material;
   return [
     { title: 'The design round', weight: 4, entries: minutes ? [entryOfTiming(minutes)] : [] },
@@ -82,7 +82,7 @@ export function sectionsFor(material: Material): Section[] {
 }
 
 /** Lists the rules to remember by subject, each once, beginning with those from mocks. */
-function rulesIn(material: Material): Entry[] {
+function rulesIn(material: Material): PageEntry[] {
   const mistakes = material.mistakes.toSorted((one, other) => Number('mock' in other) - Number('mock' in one));
   const rules = mistakes.flatMap((mistake) => ruleFor(mistake, material) ?? []);
   return [...groupBy(rules, ({ subject }) => subject)].map(([title, same]) => {
@@ -92,16 +92,16 @@ function rulesIn(material: Material): Entry[] {
 }
 
 /** The interview questions that were missed, then one of each topic with a mistake, and then the most useful others. */
-function answersIn({ mistakes, topics, lessons }: Material): Entry[] {
+function answersIn({ mistakes, topics, lessons }: Material): PageEntry[] {
   const missed = mistakes
     .flatMap((mistake) => (mistake.kind === 'question' ? mistake.practice.question : []))
     .filter(isInterviewQuestion);
-  const entryOf = ({ title, core, solution }: (typeof missed)[number]): Entry => ({
+  const entryOf = ({ title, core, solution }: (typeof missed)[number]): PageEntry => ({
     title,
     paragraphs: proseIn(core ?? solution),
   });
   const weak = mistakes.flatMap(({ topic }) => topic ?? []);
-  const ofTopics = [...new Set([...weak, ...topics])].flatMap((topic): Entry | [] => {
+  const ofTopics = [...new Set([...weak, ...topics])].flatMap((topic): PageEntry | [] => {
     const spoken = topic.questions.filter(isInterviewQuestion);
     const best = spoken.find(({ learnFirst }) => learnFirst) ?? (weak.includes(topic) ? spoken[0] : undefined);
     if (best) return entryOf(best);
@@ -111,7 +111,7 @@ function answersIn({ mistakes, topics, lessons }: Material): Entry[] {
   return [...new Map([...missed.map(entryOf), ...ofTopics].map((entry) => [entry.title, entry])).values()];
 }
 
-function entryOfMistake(mistake: Mistake): Entry | [] {
+function entryOfMistake(mistake: Mistake): PageEntry | [] {
   switch (mistake.kind) {
     case 'challenge':
       return { title: mistake.title, paragraphs: mistake.wrong };
@@ -130,12 +130,12 @@ function entryOfMistake(mistake: Mistake): Entry | [] {
   }
 }
 
-function entryOfStory(story: Story, principles: readonly Principle[]): Entry {
+function entryOfStory(story: Story, principles: readonly Principle[]): PageEntry {
   const shown = principles.filter(({ id }) => story.principles.includes(id)).map(({ title }) => title);
   return { title: titleOf(story), note: shown.join(', '), paragraphs: [starOf(story).result] };
 }
 
-function entryOfTiming(minutes: Format['minutes']): Entry {
+function entryOfTiming(minutes: Format['minutes']): PageEntry {
   const stages = timetableOf({ mode: 'mock', minutes }).map(
     ({ stage, planned }) => `${stage === 'deep-dives' ? 'Deep dives' : STAGE_TITLES[stage]} ${planned / 60_000}`,
   );
@@ -143,7 +143,7 @@ function entryOfTiming(minutes: Format['minutes']): Entry {
   return { title: `${minutes} minutes`, ...opening, paragraphs: [stages.join(' · ')] };
 }
 
-function entriesOfProject(project: Project): Entry[] {
+function entriesOfProject(project: Project): PageEntry[] {
   const { title, sections, spots } = buildProjectBrief(project, false);
   return [
     ...sections.map(({ heading, text }, index) => ({ title: index === 0 ? title : heading, note: text })),

@@ -1,7 +1,7 @@
 /** "Before the Interview": a learner's own page. A screen shows all of it, and a printer as much as fits on one sheet. */
 import { escapeXml } from '../../shared/util/xml.ts';
 import { printablePage } from '../pack/markdown/printable-page.ts';
-import type { Entry, Section } from './entries.ts';
+import type { PageEntry, PageSection } from './entries.ts';
 
 /** Both columns of a Letter or A4 sheet, with a margin for wide fonts and for entries that move to the next column. */
 const SHEET = { lines: 112, charactersPerLine: 60, linesPerHeading: 2.5, linesBetween: 0.4 };
@@ -25,7 +25,7 @@ const EMPTY = `<p>Nothing is here yet. This page collects a rule for each of you
 
 /** @param frame what an editor adds: HTML above the sections, and a style */
 export function beforeTheInterview(
-  sections: readonly Section[],
+  sections: readonly PageSection[],
   subtitle: string,
   frame: { readonly top: string; readonly style: string } = { top: '', style: '' },
 ): string {
@@ -44,12 +44,12 @@ export function beforeTheInterview(
   return printablePage('Before the Interview', subtitle, frame.top + (body.join('') || EMPTY), STYLE + frame.style);
 }
 
-function folded(title: string, entries: readonly Entry[]): string {
+function folded(title: string, entries: readonly PageEntry[]): string {
   const articles = entries.map((entry) => `<article>${htmlOf(entry)}</article>`).join('\n');
   return `<details class="extra"><summary>${escapeXml(title)}</summary>\n${articles}\n</details>\n`;
 }
 
-function htmlOf({ title, note, paragraphs = [], questions = [] }: Entry): string {
+function htmlOf({ title, note, paragraphs = [], questions = [] }: PageEntry): string {
   const heading = `<strong>${escapeXml(title)}</strong>${note ? ` · ${escapeXml(note)}` : ''}`;
   const lines = paragraphs.map(
     (text, index) => (questions[index] ? `<em>${escapeXml(questions[index])}</em><br>` : '') + escapeXml(text),
@@ -58,11 +58,11 @@ function htmlOf({ title, note, paragraphs = [], questions = [] }: Entry): string
 }
 
 /** The sections take turns, so that each has its most important entries on the sheet. */
-function chooseEntriesToPrint(sections: readonly Section[]): Set<Entry> {
+function chooseEntriesToPrint(sections: readonly PageSection[]): Set<PageEntry> {
   const ranked = sections
     .flatMap(({ entries, weight }) => entries.map((entry, index) => ({ entry, turn: (index + 1) / weight })))
     .toSorted((one, other) => one.turn - other.turn);
-  const printed = new Set<Entry>();
+  const printed = new Set<PageEntry>();
   let left = SHEET.lines - sections.length * (SHEET.linesPerHeading + 1);
   for (const { entry } of ranked) {
     if (linesOf(entry) > left) continue;
@@ -72,7 +72,7 @@ function chooseEntriesToPrint(sections: readonly Section[]): Set<Entry> {
   return printed;
 }
 
-function linesOf({ title, note = '', paragraphs = [], questions = [] }: Entry): number {
+function linesOf({ title, note = '', paragraphs = [], questions = [] }: PageEntry): number {
   const lines = [`${title} ${note}`, ...questions, ...paragraphs].map(({ length }) =>
     Math.ceil(length / SHEET.charactersPerLine),
   );

@@ -15,7 +15,7 @@ import { mistakesInTopic } from './in-topics.ts';
 import type { Mistake } from './mistake.ts';
 import { wasPracticed } from './practiced.ts';
 
-export interface History {
+export interface LearnerHistory {
   readonly progress: Progress;
   /** The finished interviews, the oldest first. */
   readonly past: readonly PastInterview[];
@@ -28,7 +28,7 @@ export interface History {
  * @param until practice from this time on doesn't close a mock's mistake
  */
 export function collectMistakes(
-  { progress, past, missed }: History,
+  { progress, past, missed }: LearnerHistory,
   packs: readonly Pack[],
   until = Infinity,
 ): Mistake[] {
@@ -50,7 +50,7 @@ export function listCheckMisses(progress: Progress, packs: readonly Pack[]): Top
 }
 
 /** The topics with all that Practice can ask of them: also wrong predictions, and the questions made for mistakes. */
-export function listPracticedTopics(history: History, packs: readonly Pack[]): DistributedSystemsTopic[] {
+export function listPracticedTopics(history: LearnerHistory, packs: readonly Pack[]): DistributedSystemsTopic[] {
   const made = mistakesInMocks(history.past, packs).flatMap(({ practice }) => practice ?? []);
   return (history.missed?.among(topicsOf(packs)) ?? topicsOf(packs)).map((topic) => {
     const own = made.filter((each) => each.topic.packId === topic.packId && each.topic.topicId === topic.topicId);

@@ -4,14 +4,14 @@ import { parseMarkdownSections } from '../pack/markdown/markdown.ts';
 import type { DistributedSimulation, DistributedSystemsTopic, Question } from '../pack/model.ts';
 import type { Mistake } from './mistake.ts';
 
-export interface Sources {
+export interface RuleSources {
   /** Why each puzzle can be won, and what prevents that. */
   readonly explanations: ReadonlyMap<DistributedSimulation, string>;
   /** The Markdown of the lessons that teach the mistakes' topics. */
   readonly lessons: ReadonlyMap<DistributedSystemsTopic, string>;
 }
 
-export interface Rule {
+export interface RuleToRemember {
   readonly subject: string;
   /** What the learner was asked. A rule was written as its answer, and makes little sense alone. */
   readonly question: string;
@@ -21,7 +21,7 @@ export interface Rule {
 /**
  * Finds the rule to remember from a mistake. Returns undefined if the pack has none, and for a skipped stage.
  */
-export function ruleFor(mistake: Mistake, { explanations }: Sources): Rule | undefined {
+export function ruleFor(mistake: Mistake, { explanations }: RuleSources): RuleToRemember | undefined {
   const rule = (subject: string | undefined, question: string, text: string | undefined) =>
     subject && text ? { subject, question, text } : undefined;
   switch (mistake.kind) {

@@ -19,12 +19,12 @@ export interface IncidentLevel extends Placed {
   readonly question: FlowQuestion;
 }
 
-export type Level = PuzzleLevel | IncidentLevel;
+export type CourseLevel = PuzzleLevel | IncidentLevel;
 
 const RANKS: Readonly<Record<Difficulty, number>> = { beginner: 0, intermediate: 1, advanced: 2, expert: 3 };
 
 /** The puzzles, and then the incidents. */
-export function levelsOf(topics: readonly DistributedSystemsTopic[]): Level[] {
+export function levelsOf(topics: readonly DistributedSystemsTopic[]): CourseLevel[] {
   return [...puzzlesOf(topics), ...easiestFirst(topics.flatMap(incidentsOf))];
 }
 

@@ -80,7 +80,7 @@ export interface DeepDiveTemplate extends Frozen<DeepDiveFile> {
 export type InterviewTopic = NonNullable<Pack['interview']>['topics'][number];
 
 /** A kind of interview that a candidate faces. */
-export type Round = NonNullable<InterviewTopic['rounds']>[number];
+export type RoundKind = NonNullable<InterviewTopic['rounds']>[number];
 
 /** A program that runs on nodes, with the author's description. */
 export interface PackSimulation {

@@ -11,7 +11,7 @@ import type { Baseline } from './todays-list.ts';
  * loses three days, and two lessons no longer fit. Those are then `dropped`, but still `counted`, so the total stays
  * 12.
  */
-export interface Scope {
+export interface PlanScope {
   /**
    * The tasks that the totals count: the settled ones, and the rest of any topic that joined the plan later and that
    * the learner has begun. So a total only grows through the learner's own work.
@@ -34,7 +34,7 @@ export function compareWithBaseline(
   { path, leftOut, position }: Plan,
   baseline: Baseline,
   others: readonly Task[],
-): Scope {
+): PlanScope {
   // A plan without a date never runs out of time, and grows only by the learner's choice.
   if (position.unit === 'week') return { counted: path, settled: path, dropped: [] };
   const [first, all] = [new Set(baseline.first), new Set(baseline.all)];

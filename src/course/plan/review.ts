@@ -1,5 +1,5 @@
 /** A day's review: the questions that mistakes bring back, and those that are due. */
-import { collectMistakes, listPracticedTopics, returningQuestions, type History } from '../mistakes/record.ts';
+import { collectMistakes, listPracticedTopics, returningQuestions, type LearnerHistory } from '../mistakes/record.ts';
 import type { Pack } from '../pack/model.ts';
 import { dueQuestions, idOfQuestion, isPracticed, SET_SIZE, limitFlowQuestions } from '../practice/choose.ts';
 import { startOfDay } from '../practice/days.ts';
@@ -34,7 +34,7 @@ export function buildLaterReview(minutesPerDay: number): Task {
  * question, and the review would never be done.
  */
 export function buildTodaysReview(
-  learner: History,
+  learner: LearnerHistory,
   packs: readonly Pack[],
   now: number,
   minutesPerDay: number,

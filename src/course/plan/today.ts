@@ -7,7 +7,7 @@ import { topicsOf } from '../practice/syllabus.ts';
 import { readPreparation } from '../progress/preparation.ts';
 import { interviewDate, itemsOf, type Progress } from '../progress/progress.ts';
 import type { Learner } from '../progress/weaknesses.ts';
-import { compareWithBaseline, extendBaseline, type Scope } from './baseline.ts';
+import { compareWithBaseline, extendBaseline, type PlanScope } from './baseline.ts';
 import type { Plan } from './model.ts';
 import { buildPlan } from './plan.ts';
 import { wasDoneBeforeToday } from './task.ts';
@@ -23,7 +23,7 @@ export function planAroundToday(
   packs: readonly Pack[],
   now: number,
   stored: TodaysList | undefined,
-): { readonly plan: Plan; readonly scope: Scope; readonly list?: TodaysList } {
+): { readonly plan: Plan; readonly scope: PlanScope; readonly list?: TodaysList } {
   const [basis, day] = [describeGoal(learner.progress) + describeContents(packs), startOfDay(now)];
   const earlier = stored && fitsGoal(stored, learner.progress) ? stored : undefined;
   const tasks = new TopicTasks(learner.progress, packs);

@@ -12,7 +12,7 @@ import { readNumber } from './read-number.ts';
 export function checkEstimates(
   estimates: readonly Estimate[],
   given: readonly string[],
-  known: Map<string, Quantity>,
+  known: Map<string, EstimatedQuantity>,
 ): CheckedEstimate[] {
   return estimates.map((estimate, index) => {
     const { id, ask, unit, note } = estimate;
@@ -47,17 +47,17 @@ function isChoice({ times, over, within: [least, most] }: Estimate): boolean {
 }
 
 interface Calculation {
-  readonly result: Quantity;
+  readonly result: EstimatedQuantity;
   /** The calculation as a sentence. */
   readonly working: string;
   readonly hasLeeway: boolean;
   allows(said: number): boolean;
 }
 
-function calculate(estimate: Estimate, earlier: (id: string) => Quantity | undefined): Calculation {
+function calculate(estimate: Estimate, earlier: (id: string) => EstimatedQuantity | undefined): Calculation {
   const { unit, times, over } = estimate;
   const [least, most] = estimate.within;
-  const quantityOf = (factor: number | string): Quantity =>
+  const quantityOf = (factor: number | string): EstimatedQuantity =>
     typeof factor === 'number' ? { value: factor, unit: '' } : (earlier(factor) ?? { value: Number.NaN, unit: '' });
   const [product, divisor] = [times.map(quantityOf), over.map(quantityOf)];
   const value = multiplied(product) / multiplied(divisor);
@@ -73,22 +73,22 @@ function calculate(estimate: Estimate, earlier: (id: string) => Quantity | undef
   };
 }
 
-export interface Quantity {
+export interface EstimatedQuantity {
   readonly value: number;
   readonly unit: string;
   /** What the number comes to without the candidate's mistakes. It's missing if they gave a sound one. */
-  readonly corrected?: Quantity;
+  readonly corrected?: EstimatedQuantity;
   /** For an empty box, the least and the most that the candidate may have had in mind, as multiples of `value`. */
   readonly leeway?: readonly [least: number, most: number];
 }
 
-function leewayOf(product: readonly Quantity[], divisor: readonly Quantity[]): [number, number] {
-  const bound = (factors: readonly Quantity[], side: 0 | 1): number =>
+function leewayOf(product: readonly EstimatedQuantity[], divisor: readonly EstimatedQuantity[]): [number, number] {
+  const bound = (factors: readonly EstimatedQuantity[], side: 0 | 1): number =>
     factors.reduce((all, { leeway }) => all * (leeway?.[side] ?? 1), 1);
   return [bound(product, 0) / bound(divisor, 1), bound(product, 1) / bound(divisor, 0)];
 }
 
-function multiplied(factors: readonly Quantity[]): number {
+function multiplied(factors: readonly EstimatedQuantity[]): number {
   return factors.reduce((product, { value }) => product * value, 1);
 }
 
@@ -105,6 +105,6 @@ function readEstimate(ask: string, typed: string, unit: string): number {
   }
 }
 
-function inWords({ value, unit }: Quantity): string {
+function inWords({ value, unit }: EstimatedQuantity): string {
   return `${value.toLocaleString('en', { maximumSignificantDigits: 3 })} ${unit}`.trim();
 }

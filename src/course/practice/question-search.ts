@@ -1,6 +1,6 @@
 /** Searches a list of questions with the course's index. Words that name a column's value, such as "hard", filter it. */
 import { difficultiesOf, QuestionRow, type FoundRow } from '../../shared/contract/course/question-list.ts';
-import type { Entry } from '../pack/search/entries.ts';
+import type { SearchEntry } from '../pack/search/entries.ts';
 import type { Match, PassageIndex } from '../pack/search/ranking.ts';
 import { splitWords, termsIn } from '../pack/search/words.ts';
 import type { SearchIndex } from '../pack/search/search.ts';
@@ -15,7 +15,8 @@ export function isUnlisted({ passages }: SearchIndex, rows: readonly QuestionRow
   const terms = termsIn(query);
   // "Design an elevator" is short, but every scenario shares its first word.
   const isWhole = terms.length >= PASTED.words || (terms.length > 1 && terms.includes('design'));
-  const fits = ({ item, coverage }: Match<Entry>): boolean => coverage >= PASTED.coverage || isNamedIn(query, item);
+  const fits = ({ item, coverage }: Match<SearchEntry>): boolean =>
+    coverage >= PASTED.coverage || isNamedIn(query, item);
   return isWhole && !searchAmong(passages, query, rows).some(fits);
 }
 
@@ -29,7 +30,7 @@ export function findClearMatch(
   return best && rows.find(({ name }) => name === nameOfEntry(best.item));
 }
 
-function isNamedIn(query: string, { title, hidden = [] }: Entry): boolean {
+function isNamedIn(query: string, { title, hidden = [] }: SearchEntry): boolean {
   // A question names its system first. Later on, "an alert" doesn't make it one about alerting.
   const opening = termsIn(query.split(/[.?]\s/u)[0]!);
   return [title, ...hidden.flatMap(({ kind, text }) => (kind === 'name' ? text : []))]
@@ -38,14 +39,19 @@ function isNamedIn(query: string, { title, hidden = [] }: Entry): boolean {
     .some((name) => name.length > 0 && name.every((term) => opening.includes(term)));
 }
 
-function searchAmong(passages: PassageIndex<Entry>, text: string, rows: readonly QuestionRow[]): Match<Entry>[] {
+function searchAmong(
+  passages: PassageIndex<SearchEntry>,
+  text: string,
+  rows: readonly QuestionRow[],
+): Match<SearchEntry>[] {
   const names = new Set(rows.map(({ name }) => name));
   return passages.search(text, (entry) => +(entry.kind === 'question' && names.has(nameOfEntry(entry))));
 }
 
 /** Finds the rows that match a query, the best first. */
 export function searchRows({ passages }: SearchIndex, rows: readonly QuestionRow[], query: string): FoundRow[] {
-  const search = (text: string, among: readonly QuestionRow[]): Match<Entry>[] => searchAmong(passages, text, among);
+  const search = (text: string, among: readonly QuestionRow[]): Match<SearchEntry>[] =>
+    searchAmong(passages, text, among);
   const words = splitWords(query.toLowerCase());
   const labels = findLabels(words, rows, passages);
   if (labels.length === 0) return search(query, rows).map(foundRowOf);
@@ -59,7 +65,11 @@ export function searchRows({ passages }: SearchIndex, rows: readonly QuestionRow
 }
 
 /** A word isn't a label in a sentence, or in a phrase of the course's questions, such as "new leader". */
-function findLabels(words: readonly string[], rows: readonly QuestionRow[], passages: PassageIndex<Entry>): string[] {
+function findLabels(
+  words: readonly string[],
+  rows: readonly QuestionRow[],
+  passages: PassageIndex<SearchEntry>,
+): string[] {
   if (termsIn(words.join(' ')).length < words.length) return [];
   const known = new Set([...LABELS, ...rows.flatMap(labelsOf)]);
   const startsPhrase = (index: number): boolean => {
@@ -76,11 +86,11 @@ function labelsOf(row: QuestionRow): string[] {
   return [...difficultiesOf(row), row.result, ...splitWords(row.company?.toLowerCase() ?? '')];
 }
 
-function nameOfEntry({ packId, topicId, itemId }: Entry): string {
+function nameOfEntry({ packId, topicId, itemId }: SearchEntry): string {
   return `${packId}/${topicId}/${itemId}`;
 }
 
-function foundRowOf({ item, followUp }: Match<Entry>): FoundRow {
+function foundRowOf({ item, followUp }: Match<SearchEntry>): FoundRow {
   return {
     name: nameOfEntry(item),
     ...(followUp !== undefined && { followUp: { index: followUp, question: item.followUps![followUp]! } }),

@@ -3,11 +3,11 @@ import { principlesOf } from '../experience/stories.ts';
 import { resolveTopic } from '../pack/built-in.ts';
 import type { Difficulty, DistributedSystemsTopic, InterviewTopic, Pack } from '../pack/model.ts';
 import { questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
-import { interviewGoal, type Goal } from '../progress/preparation.ts';
+import { interviewGoal, type InterviewGoal } from '../progress/preparation.ts';
 import type { TopicQuestion } from './topic-question.ts';
 
 /** The difficulties that are too hard for each level, for topics about which their pack says nothing. */
-const TOO_HARD: Readonly<Record<Goal['level'], readonly Difficulty[]>> = {
+const TOO_HARD: Readonly<Record<InterviewGoal['level'], readonly Difficulty[]>> = {
   mid: ['advanced', 'expert'],
   senior: ['expert'],
   principal: [],
@@ -76,7 +76,7 @@ export function openCheck(progress: Progress, packs: readonly Pack[]): TopicQues
 }
 
 /** The topics that fit a goal: those that packs recommend, the most useful first, and then the rest of the course. */
-export function relevantTopics(packs: readonly Pack[], goal: Goal): DistributedSystemsTopic[] {
+export function relevantTopics(packs: readonly Pack[], goal: InterviewGoal): DistributedSystemsTopic[] {
   const listed = recommended(packs);
   const unlisted = topicsOf(packs).filter(
     (topic) =>
@@ -89,7 +89,7 @@ export function relevantTopics(packs: readonly Pack[], goal: Goal): DistributedS
 
 export function fits(
   { levels, rounds, company }: Pick<InterviewTopic, 'levels' | 'rounds' | 'company'>,
-  goal: Goal,
+  goal: InterviewGoal,
 ): boolean {
   return (
     (levels?.includes(goal.level) ?? true) &&
@@ -99,12 +99,12 @@ export function fits(
 }
 
 /** The goal with a behavioral round added, if its company asks such questions in every round. */
-export function withCompanyRounds(goal: Goal, packs: readonly Pack[]): Goal {
+export function withCompanyRounds(goal: InterviewGoal, packs: readonly Pack[]): InterviewGoal {
   return opensEveryRound(goal, packs)
     ? { ...goal, rounds: [...new Set([...goal.rounds, 'behavioral' as const])] }
     : goal;
 }
 
-export function opensEveryRound({ company }: Goal, packs: readonly Pack[]): boolean {
+export function opensEveryRound({ company }: InterviewGoal, packs: readonly Pack[]): boolean {
   return principlesOf(packs).some((principle) => principle.company === company);
 }

@@ -7,14 +7,14 @@ import { closeSync, fstatSync, mkdirSync, openSync, readdirSync, readSync, rmSyn
 import { appendFile, rename, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import * as v from 'valibot';
-import { JournalEntry, replay, type Journal } from './progress-journal.ts';
+import { JournalEntry, replay, type WindowJournal } from './progress-journal.ts';
 
 const ENDING = '.jsonl';
 /** Reading this many files takes hardly any time. */
 const MAX_FILES = 20;
 const DAY = 86_400_000;
 
-export function fileJournal(folder: string): Journal {
+export function fileJournal(folder: string): WindowJournal {
   const name = `progress-${randomUUID()}${ENDING}`;
   let isOpen = false;
   return {

@@ -1,13 +1,13 @@
 /** Which levels a learner has solved, and which comes next. */
-import type { Level, PuzzleLevel } from '../pack/levels.ts';
-import type { Tally } from './mastery.ts';
+import type { CourseLevel, PuzzleLevel } from '../pack/levels.ts';
+import type { DoneCount } from './mastery.ts';
 import { idOf, itemProgress, itemState, setItemDone, type ItemKey, type Progress } from './progress.ts';
 
 type PuzzleKey = ItemKey & { kind: 'simulation' };
 
 export function levelKey(level: PuzzleLevel): PuzzleKey;
-export function levelKey(level: Level): ItemKey;
-export function levelKey(level: Level): ItemKey {
+export function levelKey(level: CourseLevel): ItemKey;
+export function levelKey(level: CourseLevel): ItemKey {
   const { packId, topicId } = level.topic;
   return level.kind === 'puzzle'
     ? { kind: 'simulation', packId, topicId, itemId: level.scene.simulationId }
@@ -43,12 +43,12 @@ function failureKey(key: PuzzleKey): PuzzleKey {
   return { ...key, itemId: `${key.itemId}/failed` };
 }
 
-export function countSolved(progress: Progress, levels: readonly Level[]): Tally {
+export function countSolved(progress: Progress, levels: readonly CourseLevel[]): DoneCount {
   return { done: levels.filter((level) => isSolved(progress, level)).length, of: levels.length };
 }
 
 /** The first unsolved level after this one, or else before it. Undefined if all others are solved. */
-export function levelAfter(progress: Progress, levels: readonly Level[], key: ItemKey): Level | undefined {
+export function levelAfter(progress: Progress, levels: readonly CourseLevel[], key: ItemKey): CourseLevel | undefined {
   const index = levels.findIndex((level) => idOf(levelKey(level)) === idOf(key));
   const others = [...levels.slice(index + 1), ...levels.slice(0, Math.max(0, index))];
   return others.find((level) => !isSolved(progress, level));
@@ -60,6 +60,6 @@ export function hasOnlyPlayed({ items }: Progress, level: PuzzleLevel | undefine
   return Object.keys(items).every((id) => own.includes(id));
 }
 
-function isSolved(progress: Progress, level: Level): boolean {
+function isSolved(progress: Progress, level: CourseLevel): boolean {
   return resultOf(progress, levelKey(level)) !== 'unsolved';
 }

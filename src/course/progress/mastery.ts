@@ -32,7 +32,7 @@ export function masteryOf(progress: Progress, topic: DistributedSystemsTopic, pr
   return { state: isPassed && missed === 0 ? 'done' : 'in-progress', missed };
 }
 
-export interface Tally {
+export interface DoneCount {
   readonly done: number;
   readonly of: number;
 }

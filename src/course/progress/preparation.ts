@@ -4,19 +4,19 @@
  */
 import * as v from 'valibot';
 import { Level } from '../../shared/contract/course/questions.ts';
-import type { Round } from '../pack/model.ts';
+import type { RoundKind } from '../pack/model.ts';
 import { idOf, interviewSetAt, type ItemKey, type Progress } from './progress.ts';
 
-export interface Goal {
+export interface InterviewGoal {
   readonly level: Level;
   /** The kinds of rounds in the learner's interview loop. There is always at least one. */
-  readonly rounds: readonly Round[];
+  readonly rounds: readonly RoundKind[];
   /** The company that the learner interviews at. It is empty unless a pack has topics for that company. */
   readonly company: string;
 }
 
 export interface Preparation {
-  readonly goal: Goal;
+  readonly goal: InterviewGoal;
   /** The learner's study time, or undefined if they haven't set it. */
   readonly minutesPerDay: number | undefined;
   /** When the learner set their interview date, which is when the plan's first day began. */
@@ -36,10 +36,10 @@ const ROUNDS = [
   'behavioral',
   'project',
   'coding',
-] as const satisfies readonly Round[];
+] as const satisfies readonly RoundKind[];
 
 /** Earlier versions asked only for a date, so their learners get this goal. */
-const DEFAULT_GOAL: Goal = { level: 'senior', rounds: ['design'], company: '' };
+const DEFAULT_GOAL: InterviewGoal = { level: 'senior', rounds: ['design'], company: '' };
 
 const NAMESPACE = 'interview.';
 const GOAL_PREFIX = `${NAMESPACE}goal/`;
@@ -71,7 +71,7 @@ export function readPreparation(progress: Progress): Preparation {
   };
 }
 
-export function interviewGoal(progress: Progress): Goal {
+export function interviewGoal(progress: Progress): InterviewGoal {
   return readPreparation(progress).goal;
 }
 
@@ -79,13 +79,13 @@ export function dailyMinutes(progress: Progress): number | undefined {
   return readPreparation(progress).minutesPerDay;
 }
 
-function parseGoal(encoded: string): Goal {
+function parseGoal(encoded: string): InterviewGoal {
   const [level, names = '', ...company] = encoded.split('/');
   const rounds = ROUNDS.filter((round) => names.split('+').includes(round));
   return v.is(Level, level) && rounds.length > 0 ? { level, rounds, company: company.join('/') } : DEFAULT_GOAL;
 }
 
-export function withGoal(progress: Progress, { level, rounds, company }: Goal, now: number): Progress {
+export function withGoal(progress: Progress, { level, rounds, company }: InterviewGoal, now: number): Progress {
   return replaceEncodedValue(progress, GOAL_PREFIX, `${level}/${rounds.join('+')}/${company}`, now);
 }
 

@@ -13,7 +13,7 @@ export const JournalEntry = v.object({
 /** A change at some time: the new state of items, and the ids of removed ones. */
 export type JournalEntry = v.InferOutput<typeof JournalEntry>;
 
-export interface Journal {
+export interface WindowJournal {
   /** Returns the entries in order of time. */
   read(): readonly JournalEntry[];
   append(entry: JournalEntry): Promise<void>;

@@ -6,7 +6,7 @@
 import { dequal } from 'dequal/lite';
 import * as v from 'valibot';
 import { compressProgress, decompressProgress } from './compact-progress.ts';
-import { joinByTime, replay, type Journal, type Replayed } from './progress-journal.ts';
+import { joinByTime, replay, type WindowJournal, type Replayed } from './progress-journal.ts';
 import { isNewerProgress, parseProgress, PROGRESS_VERSION, type Progress } from './progress.ts';
 import { lacksWorkOf, mergeFromCopy, mergeIntoCopy, type Removals } from './synced-copy.ts';
 
@@ -31,7 +31,7 @@ const REMOVED_KEY = `progress.v${PROGRESS_VERSION}.removed`;
 /** Unreadable data, oldest first: `{ at, value }`. It is never overwritten, so nothing gets lost. */
 const KEPT_ASIDE = 'progress.keptAside';
 
-const NO_JOURNAL: Journal = { read: () => [], append: async () => undefined };
+const NO_JOURNAL: WindowJournal = { read: () => [], append: async () => undefined };
 
 /** What the storage and the journal hold at one moment. */
 interface Snapshot {
@@ -48,12 +48,12 @@ interface Snapshot {
 
 export class ProgressStore {
   private readonly storage: ProgressStorage;
-  private readonly journal: Journal;
+  private readonly journal: WindowJournal;
   private readonly clock: () => number;
   private last: Promise<unknown> = Promise.resolve();
 
   /** @param clock returns milliseconds since 1970 */
-  constructor(storage: ProgressStorage, clock: () => number, journal: Journal = NO_JOURNAL) {
+  constructor(storage: ProgressStorage, clock: () => number, journal: WindowJournal = NO_JOURNAL) {
     this.storage = storage;
     this.journal = journal;
     this.clock = clock;

@@ -1,7 +1,7 @@
 /** The course's targets, and the counts that they are compared with. */
 import type { DistributedSystemsTopic, Question } from '../pack/model.ts';
 import { firstTries } from '../practice/days.ts';
-import type { Tally } from './mastery.ts';
+import type { DoneCount } from './mastery.ts';
 import { questionKey, reviewsOf, type Progress } from './progress.ts';
 
 /** The shares to exceed. An assessment brings its own. */
@@ -16,7 +16,11 @@ export function meetsTarget(share: number, target: number): boolean {
 }
 
 /** How many recent first tries were right, among the answers that code has checked. */
-export function countRightAnswers(progress: Progress, topics: readonly DistributedSystemsTopic[], now: number): Tally {
+export function countRightAnswers(
+  progress: Progress,
+  topics: readonly DistributedSystemsTopic[],
+  now: number,
+): DoneCount {
   const since = now - RECENT_DAYS * 86_400_000;
   const isChecked = ({ kind }: Question): boolean => kind !== 'design' && kind !== 'short-answer';
   const keys = topics.flatMap((topic) => topic.questions.filter(isChecked).map((each) => questionKey(topic, each)));

@@ -3,7 +3,7 @@ import { groupBy } from '../../shared/util/group-by.ts';
 import { isComplete, principlesOf } from '../experience/stories.ts';
 import { STORIES } from '../experience/work.ts';
 import type { Mistake } from '../mistakes/mistake.ts';
-import { collectMistakes, type History } from '../mistakes/record.ts';
+import { collectMistakes, type LearnerHistory } from '../mistakes/record.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { interviewAhead } from '../practice/choose.ts';
 import { daysUntil } from '../practice/days.ts';
@@ -11,7 +11,7 @@ import { withCompanyRounds } from '../practice/syllabus.ts';
 import { readPreparation } from './preparation.ts';
 import { ENOUGH_STORIES } from './readiness.ts';
 
-export interface Learner extends History {
+export interface Learner extends LearnerHistory {
   /** All written answers by key, among which are the learner's stories and systems. */
   readonly written?: Readonly<Record<string, string>>;
 }

@@ -1,13 +1,13 @@
 /** What the steps of a run have done to shared data, one entry for each step, with the words for it. */
 import { capitalized, singular } from '../../shared/util/text.ts';
-import type { Access, Actor, FlowEvent, StepEvent } from './engine/events.ts';
+import type { StoreAccess, FlowActor, FlowEvent, StepEvent } from './engine/events.ts';
 import { OUTSIDE } from './language/assembly.ts';
 import type { Runnable } from './runnable.ts';
 
 export interface Act {
   readonly event: StepEvent;
-  readonly actor: Actor;
-  readonly access: Access;
+  readonly actor: FlowActor;
+  readonly access: StoreAccess;
   /** The table, key, queue or provider, as a sentence names it: "the seat". */
   readonly object: string;
   /** Whether it has changed something that no rollback has undone. */
@@ -37,7 +37,7 @@ export function actsIn(events: readonly FlowEvent[], { boxes }: Runnable): reado
 }
 
 /** The index of the event that commits the transaction which is open at this one, unless it's rolled back. */
-function commitAfter(start: number, events: readonly FlowEvent[], { id }: Actor): number | undefined {
+function commitAfter(start: number, events: readonly FlowEvent[], { id }: FlowActor): number | undefined {
   const end = events.findIndex(
     (each, index) =>
       index >= start &&
@@ -62,7 +62,7 @@ export const wordsOf = ({ access }: Act): (typeof WORDS)[keyof typeof WORDS] =>
   WORDS[access.table?.box === OUTSIDE ? 'call' : access.kind];
 
 /** Who acts: a person or a worker by name, a consumer with whose message it has, and else the operation. */
-export function nameOf({ operation, request }: Actor, { program, boxes }: Runnable): string {
+export function nameOf({ operation, request }: FlowActor, { program, boxes }: Runnable): string {
   const { client, operation: requested } = program.requests[request]!;
   const { name } = program.operations[requested]!;
   const isNamed = client !== capitalized(name) || program.workers.includes(request);

@@ -5,15 +5,15 @@ import type { Counterexample, FlowLimits } from './engine/check.ts';
 import { isLosslessFailover } from './engine/standby.ts';
 import { survey, type Survey } from './engine/survey.ts';
 import { tellFlaw } from './explanations.ts';
-import type { Flaw } from './judges.ts';
+import type { FlowFlaw } from './judges.ts';
 import type { Runnable } from './runnable.ts';
 
 /** The state limits of the search for short runs, and of the quicker one that finishes a large flow. */
 const MAX_STATES = { shortest: 5_000, quick: 30_000 };
 
-export interface Breaches extends Omit<Survey<Flaw>, 'broken'> {
+export interface Breaches extends Omit<Survey<FlowFlaw>, 'broken'> {
   /** A run for each broken promise, the worst first. */
-  readonly runs: readonly Counterexample<Flaw>[];
+  readonly runs: readonly Counterexample<FlowFlaw>[];
 }
 
 function surveyOf(
@@ -21,16 +21,16 @@ function surveyOf(
   limits: FlowLimits,
   kind: keyof typeof MAX_STATES,
   faults = program.faults,
-): Survey<Flaw> {
+): Survey<FlowFlaw> {
   const states = Math.min(limits.states, MAX_STATES[kind]);
   return survey({ ...program, faults }, judge, { ...limits, states }, kind === 'shortest');
 }
 
-const worstFirst = (broken: Survey<Flaw>['broken']): Counterexample<Flaw>[] =>
+const worstFirst = (broken: Survey<FlowFlaw>['broken']): Counterexample<FlowFlaw>[] =>
   [...broken].toSorted(([one], [other]) => one - other).map(([, run]) => run);
 
 /** @param first the failure that has ended the search */
-export function findBreaches(first: Counterexample<Flaw>, runnable: Runnable, limits: FlowLimits): Breaches {
+export function findBreaches(first: Counterexample<FlowFlaw>, runnable: Runnable, limits: FlowLimits): Breaches {
   const shortest = surveyOf(runnable, limits, 'shortest');
   const all = shortest.isComplete ? shortest : surveyOf(runnable, limits, 'quick');
   const broken = new Map([...all.broken, ...shortest.broken]).set(runnable.judge.rankOf(first.damage), first);
@@ -45,15 +45,15 @@ export function findBreaches(first: Counterexample<Flaw>, runnable: Runnable, li
   return { runs: worstFirst(broken), isComplete: all.isComplete, applied: all.applied };
 }
 
-const countFaults = ({ events }: Counterexample<Flaw>): number => events.filter(({ fault }) => fault).length;
+const countFaults = ({ events }: Counterexample<FlowFlaw>): number => events.filter(({ fault }) => fault).length;
 
-const hasFault = (run: Counterexample<Flaw>): boolean => countFaults(run) > 0;
+const hasFault = (run: Counterexample<FlowFlaw>): boolean => countFaults(run) > 0;
 
-const hasLosslessFailover = ({ events }: Counterexample<Flaw>): boolean => events.some(isLosslessFailover);
+const hasLosslessFailover = ({ events }: Counterexample<FlowFlaw>): boolean => events.some(isLosslessFailover);
 
 /** A kind of fault fails a flow only if it breaks a promise that holds without it. */
 export function judgeFault(fault: FlowFault, breaches: Breaches, runnable: Runnable, limits: FlowLimits): FaultResult {
-  const told = (result: FaultResult['result'], run?: Counterexample<Flaw>): FaultResult => ({
+  const told = (result: FaultResult['result'], run?: Counterexample<FlowFlaw>): FaultResult => ({
     fault,
     result,
     summary: run ? tellFlaw(run.damage, runnable) : '',
@@ -61,7 +61,7 @@ export function judgeFault(fault: FlowFault, breaches: Breaches, runnable: Runna
   const { faults } = runnable.program;
   if (!faults.includes(fault) || (breaches.isComplete && !breaches.applied.has(fault))) return told('never applied');
   // Each run has the fewest faults that break its promise, so it needs all of them.
-  const needsIt = (run: Counterexample<Flaw>): boolean =>
+  const needsIt = (run: Counterexample<FlowFlaw>): boolean =>
     fault === 'race' ? run.needsRace : hasFault(run) && run.events.every((event) => (event.fault ?? fault) === fault);
   const known = breaches.runs.find(needsIt);
   if (known) return told('fails', known);

@@ -3,9 +3,9 @@ import { capitalized, listed } from '../../shared/util/text.ts';
 import { actsIn, nameOf, wordsOf, type Act } from './acts.ts';
 import { nextStepOf } from './engine/attempts.ts';
 import type { Counterexample } from './engine/check.ts';
-import type { Actor, FlowEvent } from './engine/events.ts';
+import type { FlowActor, FlowEvent } from './engine/events.ts';
 import { within } from './engine/liveness.ts';
-import type { Flaw } from './judges.ts';
+import type { FlowFlaw } from './judges.ts';
 import { OUTSIDE } from './language/assembly.ts';
 import type { Runnable } from './runnable.ts';
 
@@ -33,7 +33,7 @@ const PATTERNS: readonly ((run: Run) => string | undefined)[] = [
   lastWrite,
 ];
 
-export function explainSteps(counterexample: Counterexample<Flaw>, runnable: Runnable): string {
+export function explainSteps(counterexample: Counterexample<FlowFlaw>, runnable: Runnable): string {
   const { events, damage } = counterexample;
   const blockage = explainBlockage(counterexample, runnable);
   if (blockage !== undefined) return capitalized(blockage);
@@ -49,7 +49,7 @@ export function explainSteps(counterexample: Counterexample<Flaw>, runnable: Run
   return 'None of the statements that run changes anything.';
 }
 
-function explainBlockage({ damage, events, end }: Counterexample<Flaw>, runnable: Runnable): string | undefined {
+function explainBlockage({ damage, events, end }: Counterexample<FlowFlaw>, runnable: Runnable): string | undefined {
   if (damage?.kind !== 'stuck') return undefined;
   const aborted = events.flatMap((event) => (event.kind === 'step' && event.interruption === 'deadlock' ? event : []));
   const waiting = end.attempts
@@ -61,13 +61,13 @@ function explainBlockage({ damage, events, end }: Counterexample<Flaw>, runnable
 
 const quote = ({ event }: Act): string => `"${event.step.text}"`;
 
-const isSameTask = (one: Actor, other: Actor): boolean =>
+const isSameTask = (one: FlowActor, other: FlowActor): boolean =>
   one.operation === other.operation && one.request === other.request;
 
 const conflict = (one: Act, other: Act): boolean => one.object === other.object && (one.isWrite || other.isWrite);
 
 /** "Ana's read", or else "the read by …", since a name in quotation marks or parentheses takes no apostrophe. */
-function owned(things: string, actor: Actor, runnable: Runnable): string {
+function owned(things: string, actor: FlowActor, runnable: Runnable): string {
   const name = nameOf(actor, runnable);
   return /\w$/.test(name) ? `${name}'s ${things}` : `the ${things} by ${name}`;
 }
@@ -127,9 +127,9 @@ function unknownCommit({ events, acts, runnable }: Run): string | undefined {
 }
 
 function repeatedWrite({ events, acts, writes, runnable }: Run): string | undefined {
-  const isWorker = ({ request }: Actor): boolean => runnable.program.workers.includes(request);
+  const isWorker = ({ request }: FlowActor): boolean => runnable.program.workers.includes(request);
   // Polls take the same steps for different rows, so one repeats another only if that crashed or left no trace in a table.
-  const repeats = (later: Actor, earlier: Actor): boolean =>
+  const repeats = (later: FlowActor, earlier: FlowActor): boolean =>
     isWorker(later)
       ? events.some((event) => event.kind === 'crash' && event.actor.id === earlier.id) ||
         !acts.some(({ actor, isWrite, access }) => actor.id === earlier.id && isWrite && access.table?.isPolled)

@@ -8,7 +8,7 @@ import { readEffect } from './flow-text.ts';
 import { compileBlock } from './prepare.ts';
 import { wordsFor } from './snippets.ts';
 
-export interface Completion {
+export interface FlowCompletion {
   readonly text: string;
   /** How many characters before the cursor it replaces. */
   readonly replaces: number;
@@ -18,7 +18,7 @@ export interface Completion {
  * The completions at a position in a flow.
  * @param line and `column` are the cursor's zero-based position
  */
-export function completionsAt(text: string, line: number, column: number): readonly Completion[] {
+export function completionsAt(text: string, line: number, column: number): readonly FlowCompletion[] {
   const lines = text.split('\n');
   const lineOf = (offset: number): number => text.slice(0, offset).split('\n').length - 1;
   const block = findFlowBlocks(text).find(({ firstLine, end }) => firstLine < line && line < lineOf(end));
@@ -37,7 +37,7 @@ function valuesFor(line: string): readonly string[] {
   return /^effect /i.test(line) ? ['exactly once', 'at least once', 'at most once', 'without keys'] : [];
 }
 
-function matching(phrases: readonly string[], typed: string): readonly Completion[] {
+function matching(phrases: readonly string[], typed: string): readonly FlowCompletion[] {
   return phrases
     .filter((text) => text.toLowerCase().startsWith(typed.toLowerCase()))
     .map((text) => ({ text, replaces: typed.length }));

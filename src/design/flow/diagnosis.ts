@@ -4,9 +4,9 @@ import type { FlowFault } from '../../shared/contract/flow/flow.ts';
 import { explainSteps } from './cause.ts';
 import type { Counterexample } from './engine/check.ts';
 import type { FlowEvent, StepEvent } from './engine/events.ts';
-import type { Instruction, Operation, StatementStart } from './engine/program.ts';
+import type { Instruction, FlowOperation, StatementStart } from './engine/program.ts';
 import { isLosslessFailover } from './engine/standby.ts';
-import { isUnreachedGoal, type Flaw } from './judges.ts';
+import { isUnreachedGoal, type FlowFlaw } from './judges.ts';
 import type { Runnable } from './runnable.ts';
 import { describeFaults } from './story.ts';
 
@@ -23,7 +23,7 @@ const NAMES: Readonly<Record<FlowFault, string>> = {
 
 const WRITES: ReadonlySet<Instruction['kind']> = new Set(['insert', 'update', 'delete', 'publish'] as const);
 
-export function diagnose(counterexample: Counterexample<Flaw>, runnable: Runnable): Diagnosis {
+export function diagnose(counterexample: Counterexample<FlowFlaw>, runnable: Runnable): Diagnosis {
   const { events, needsRace, damage } = counterexample;
   const fault = events.find((event) => event.fault !== undefined);
   const dualWrite = findDualWrite(events, runnable);
@@ -76,7 +76,7 @@ function findDualWrite(events: readonly FlowEvent[], { program, boxes }: Runnabl
 }
 
 /** A call to a provider compiles to statements on a table of its own, and is left out. */
-function listWritingSteps({ instructions }: Operation): StatementStart[] {
+function listWritingSteps({ instructions }: FlowOperation): StatementStart[] {
   const steps = new Set<StatementStart>();
   let step: StatementStart | undefined;
   for (const instruction of instructions) {
@@ -91,7 +91,7 @@ function listWritingSteps({ instructions }: Operation): StatementStart[] {
  * Finds a slip in a counterexample, such as an unhandled error. Such a run shows that the statements don't say what
  * their author means, and nothing about the design.
  */
-function findSlip({ events, damage }: Counterexample<Flaw>): Diagnosis['slip'] {
+function findSlip({ events, damage }: Counterexample<FlowFlaw>): Diagnosis['slip'] {
   const unhandled = events
     .filter(isStep)
     .find(({ step, interruption }) => interruption === 'constraint' && !step.onError && step.line !== undefined);

@@ -9,7 +9,7 @@ import { findBreaches, judgeFault } from './breaches.ts';
 import { checkFlow, FLOW_LIMITS, MAX_FULL_STATES, type FlowLimits, type FlowResult } from './engine/check.ts';
 import { Explorer } from './engine/explorer.ts';
 import { fullSearch } from './engine/search.ts';
-import type { Flaw } from './judges.ts';
+import type { FlowFlaw } from './judges.ts';
 import { withMoreRequests, type Searched } from './more-requests.ts';
 import { prepare } from './prepare.ts';
 import { invalid, MISSING, reportOn, reportOnBreaches } from './report.ts';
@@ -130,6 +130,6 @@ function checkVariants(variants: readonly Runnable[], limits: FlowLimits): Searc
   return passed.find(({ result }) => result.verdict !== 'safe') ?? passed[0]!;
 }
 
-function resultInPass(fault: FlowFault, { applied }: FlowResult<Flaw>): FaultResult {
+function resultInPass(fault: FlowFault, { applied }: FlowResult<FlowFlaw>): FaultResult {
   return { fault, result: applied.has(fault) ? 'passes' : 'never applied', summary: '' };
 }

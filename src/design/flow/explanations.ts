@@ -8,14 +8,14 @@ import type { StepEvent } from './engine/events.ts';
 import { entryIn } from './engine/keyspace.ts';
 import type { Table } from './engine/program.ts';
 import { elementsIn, membersIn } from './engine/redis.ts';
-import type { Row } from './engine/slots.ts';
-import type { Message } from './engine/world.ts';
-import type { Flaw } from './judges.ts';
+import type { StoredRow } from './engine/slots.ts';
+import type { QueuedMessage } from './engine/world.ts';
+import type { FlowFlaw } from './judges.ts';
 import type { Runnable } from './runnable.ts';
 import { readsStale, writesStale } from './stores.ts';
 import { tellDamage, tellRepairs } from './wording.ts';
 
-type Counterexample = Run<Flaw>;
+type Counterexample = Run<FlowFlaw>;
 
 /** Why a run can go a way that a quick test on a server may never show. */
 export const VARIANTS: Readonly<Partial<Record<NonNullable<StepEvent['variant']>, string>>> = {
@@ -32,7 +32,7 @@ export const VARIANTS: Readonly<Partial<Record<NonNullable<StepEvent['variant']>
   'other reply': 'That reply depends on the timing, or on a setting of the driver.',
 };
 
-export function tellFlaw(flaw: Flaw | undefined, { boxes, program }: Runnable): string {
+export function tellFlaw(flaw: FlowFlaw | undefined, { boxes, program }: Runnable): string {
   if (flaw?.kind === 'never succeeds') return `"${flaw.operation}" doesn't succeed in any run.`;
   if (flaw?.kind !== 'invariant')
     return tellDamage(
@@ -44,7 +44,7 @@ export function tellFlaw(flaw: Flaw | undefined, { boxes, program }: Runnable): 
   return message ?? (when === 'sometimes' ? `No run ends with "${text}".` : `This run breaks "${text}".`);
 }
 
-export function tellKey(row: Row): string {
+export function tellKey(row: StoredRow): string {
   const entry = entryIn(row)!;
   if (entry.type === 'string') return `${row[0]} = ${entry.value}`;
   if (entry.type === 'list') return `${row[0]} = [${elementsIn(entry).join(', ')}]`;
@@ -130,7 +130,7 @@ function reusedKey({ events }: Counterexample): readonly string[] {
 /** People expect order from a FIFO queue or a log, but that holds only within a message group or a partition. */
 function overtakenMessage({ events, end, needsRace }: Counterexample, { program }: Runnable): readonly string[] {
   const delivered = events.flatMap((event) => (event.kind === 'start' && event.message) || []);
-  const positionOf = ({ consumer, request, payload }: Message): number =>
+  const positionOf = ({ consumer, request, payload }: QueuedMessage): number =>
     end.log.findIndex((each) => each.consumer === consumer && each.request === request && each.payload === payload);
   const early = delivered.find((message, at) =>
     delivered

@@ -6,47 +6,47 @@ import { Evaluator } from './engine/evaluate.ts';
 import { expiringIn } from './engine/keyspace.ts';
 import { within } from './engine/liveness.ts';
 import { unsent } from './engine/moves.ts';
-import type { Program } from './engine/program.ts';
+import type { FlowProgram } from './engine/program.ts';
 import type { CheckedState } from './engine/search.ts';
 import { ABSENT } from './engine/slots.ts';
 import { isQuiet } from './engine/workers.ts';
 import { GONE, isSuccess, PENDING, UNSENT, WAITING } from './engine/world.ts';
-import type { Invariant } from './language/invariants.ts';
+import type { FlowInvariant } from './language/invariants.ts';
 import {
   damageIn,
   wrongAnswerIn,
-  type Answer,
+  type ClientAnswer,
   type Damage,
   type FlowOutcome,
   type Holdings,
-  type Kept,
+  type KeptValue,
 } from './rules/oracle.ts';
 import { countOf, INITIAL, withCount } from './rules/values.ts';
 
-export type Flaw =
+export type FlowFlaw =
   | Damage
-  | { readonly kind: 'invariant'; readonly invariant: Invariant }
+  | { readonly kind: 'invariant'; readonly invariant: FlowInvariant }
   | { readonly kind: 'never succeeds'; readonly operation: string };
 
 const isOver = (env: Environment): boolean => isQuiet(env) && unsent(env).length === 0;
 
-function blockageAt({ env: { world }, isStuck }: CheckedState): DamageFinding<Flaw> | undefined {
+function blockageAt({ env: { world }, isStuck }: CheckedState): DamageFinding<FlowFlaw> | undefined {
   if (world.victim >= 0)
     return { damage: { kind: 'stuck', request: world.victim, why: world.wasUpgrade ? 'lock upgrade' : 'lock order' } };
   return isStuck ? { damage: { kind: 'stuck', request: world.attempts[0]!.request, why: 'deadlock' } } : undefined;
 }
 
 /** The kinds of damage that no invariant describes, the worst first. */
-const KINDS: readonly (Flaw['kind'] | undefined)[] = [...DAMAGE_KINDS, undefined];
+const KINDS: readonly (FlowFlaw['kind'] | undefined)[] = [...DAMAGE_KINDS, undefined];
 
-const rankOfKind = (flaw: Flaw | undefined): number => KINDS.indexOf(flaw?.kind);
+const rankOfKind = (flaw: FlowFlaw | undefined): number => KINDS.indexOf(flaw?.kind);
 
 /** Whether a flaw is that no run reaches a goal, so that no single run shows it. */
-export const isUnreachedGoal = (flaw: Flaw | undefined): boolean =>
+export const isUnreachedGoal = (flaw: FlowFlaw | undefined): boolean =>
   flaw?.kind === 'never succeeds' || (flaw?.kind === 'invariant' && flaw.invariant.when === 'sometimes');
 
 /** What an invariant reads: tables, the answers of operations, and queues. */
-function subjectsOf({ tables, condition }: Invariant): readonly unknown[] {
+function subjectsOf({ tables, condition }: FlowInvariant): readonly unknown[] {
   const results = within(condition).flatMap((each) =>
     each.kind === 'answers' ? `answers of ${each.operation}` : each.kind === 'published' ? each.queue : [],
   );
@@ -58,16 +58,16 @@ function subjectsOf({ tables, condition }: Invariant): readonly unknown[] {
  * @param rules the judge of the records' rules, if the flow has any
  */
 export function invariantJudge(
-  program: Program,
-  invariants: readonly Invariant[],
+  program: FlowProgram,
+  invariants: readonly FlowInvariant[],
   effect: IntendedEffect,
-  rules?: Judge<Flaw>,
-): Judge<Flaw> {
-  const holds = (env: Environment, { condition }: Invariant): boolean => new Evaluator(env).holds(condition);
-  const brokenIn = (env: Environment, when: Invariant['when']) =>
+  rules?: Judge<FlowFlaw>,
+): Judge<FlowFlaw> {
+  const holds = (env: Environment, { condition }: FlowInvariant): boolean => new Evaluator(env).holds(condition);
+  const brokenIn = (env: Environment, when: FlowInvariant['when']) =>
     invariants.filter((each) => each.when === when && !holds(env, each));
   const subjects = new Map(invariants.map((each) => [each, subjectsOf(each)]));
-  const areIndependent = (one: Invariant, other: Invariant): boolean =>
+  const areIndependent = (one: FlowInvariant, other: FlowInvariant): boolean =>
     subjects.get(one)!.every((subject) => !subjects.get(other)!.includes(subject));
   const successes = program.operations.flatMap(({ name, trigger }, operation) => {
     const isReached = ({ world }: Environment): boolean =>
@@ -114,7 +114,7 @@ export function invariantJudge(
 }
 
 /** A stale copy or a leftover lock is put right by its expiry. A limit that was exceeded isn't. */
-function isAboutCache({ when, tables, condition }: Invariant): boolean {
+function isAboutCache({ when, tables, condition }: FlowInvariant): boolean {
   const isLimit = within(condition).some((each) => each.kind === 'apply' && /^[<>]/.test(each.name));
   return when === 'finally' && (!isLimit || tables.some(({ isKeyspace }) => !isKeyspace));
 }
@@ -127,7 +127,7 @@ function afterExpiry(env: Environment): Environment {
   return new Environment(program, { ...world, rows });
 }
 
-const ANSWERS: Readonly<Record<number, Answer>> = {
+const ANSWERS: Readonly<Record<number, ClientAnswer>> = {
   [UNSENT]: 'unsent',
   [WAITING]: 'waiting',
   [GONE]: 'gone',
@@ -142,7 +142,7 @@ export function ruleJudge(
   effect: IntendedEffect,
   units: number,
   observe: (env: Environment) => readonly Holdings[],
-): Judge<Flaw> {
+): Judge<FlowFlaw> {
   return {
     allowsRepairs: effect.eventually,
     goals: [],
@@ -168,13 +168,16 @@ export function ruleJudge(
 }
 
 /** Counts the stored values that a reading credits to requests that were never sent. */
-function surprisesIn({ records }: Holdings, answers: readonly Answer[]): number {
+function surprisesIn({ records }: Holdings, answers: readonly ClientAnswer[]): number {
   const values = records.flatMap((kept) => kept?.value ?? []);
   return values.filter((value) => answers.some((answer, request) => answer === 'unsent' && countOf(value, request) > 0))
     .length;
 }
 
-function findingIn(outcome: FlowOutcome, { hadFault, isSequential }: CheckedState): DamageFinding<Flaw> | undefined {
+function findingIn(
+  outcome: FlowOutcome,
+  { hadFault, isSequential }: CheckedState,
+): DamageFinding<FlowFlaw> | undefined {
   const damage = damageIn(outcome, hadFault) ?? (hadFault ? undefined : wrongAnswerIn(outcome, isSequential));
   if (damage) return { damage };
   return outcome.hasRefunded ? { damage: undefined, repair: 'refund' } : undefined;
@@ -184,7 +187,7 @@ function findingIn(outcome: FlowOutcome, { hadFault, isSequential }: CheckedStat
  * The published events, for each queue that is judged. A queue that the flow itself consumes is only a means, unless
  * there is no other.
  */
-function eventsIn({ program: { queues, operations }, world: { log } }: Environment): readonly Kept[] {
+function eventsIn({ program: { queues, operations }, world: { log } }: Environment): readonly KeptValue[] {
   const all = [...queues.keys()];
   const outgoing = all.filter(
     (queue) => !operations.some(({ trigger }) => trigger.kind === 'message' && trigger.queue === queue),

@@ -1,15 +1,15 @@
 /** Two requests can't oversell two seats, so a flow that leaves their number open is tried with more. */
 import type { FlowResult } from './engine/check.ts';
 import { within } from './engine/liveness.ts';
-import type { Flaw } from './judges.ts';
-import type { Remark } from './language/assembly.ts';
+import type { FlowFlaw } from './judges.ts';
+import type { FlowRemark } from './language/assembly.ts';
 import type { Runnable } from './runnable.ts';
 import { unreachedIn } from './vacuity.ts';
 
 export interface Searched {
   readonly runnable: Runnable;
-  readonly result: FlowResult<Flaw>;
-  readonly remarks?: readonly Remark[];
+  readonly result: FlowResult<FlowFlaw>;
+  readonly remarks?: readonly FlowRemark[];
 }
 
 /** The operations that test a limit which no run reaches. */

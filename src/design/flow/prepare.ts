@@ -5,10 +5,10 @@ import type { FlowBlock } from '../drawing/reading/flow-blocks.ts';
 import { traceArrival } from './arrival.ts';
 import type { Boxes } from './boxes.ts';
 import { hasRules } from './effect-text.ts';
-import type { Program } from './engine/program.ts';
+import type { FlowProgram } from './engine/program.ts';
 import { codeOf, readEffect } from './flow-text.ts';
 import { invariantJudge, ruleJudge } from './judges.ts';
-import { compileStatements, type Compilation, type Source } from './language/compile.ts';
+import { compileStatements, type FlowCompilation, type FlowSource } from './language/compile.ts';
 import { parseSections } from './language/sections.ts';
 import { possibleHoldings, tablesFor } from './rules/tables.ts';
 import type { Preparation, Runnable } from './runnable.ts';
@@ -23,8 +23,8 @@ export function compileBlock(
   boxes: Boxes,
   effect: IntendedEffect,
   units = 1,
-  extra?: Source['extra'],
-): Compilation {
+  extra?: FlowSource['extra'],
+): FlowCompilation {
   const service = boxes.serviceFor(effect.operation) ?? '';
   return compileStatements(
     { lines: codeOf(block), given: givenOf(effect, units), effect, service, firstLine: block.firstLine, extra },
@@ -36,7 +36,12 @@ export function compileBlock(
  * Makes a flow ready for the search, or says why it can't run.
  * @param asked a question's effect, which replaces any that the block states
  */
-export function prepare(block: FlowBlock, boxes: Boxes, asked?: IntendedEffect, extra?: Source['extra']): Preparation {
+export function prepare(
+  block: FlowBlock,
+  boxes: Boxes,
+  asked?: IntendedEffect,
+  extra?: FlowSource['extra'],
+): Preparation {
   const { effect, problems: unread } = readEffect(block, asked);
   if (unread.length > 0) return { kind: 'invalid', problems: unread };
   const { preamble, operations, declarations, invariants: stated } = parseSections(codeOf(block));
@@ -90,7 +95,7 @@ function findUncheckedRules({ lines, firstLine }: FlowBlock, { records }: Intend
  * The faults to try, adapted if all work arrives as messages. A client may give up after a crash, but a queue delivers
  * the message again.
  */
-function faultsOn({ operations }: Program, effect: IntendedEffect, boxes: Boxes): IntendedEffect['faults'] {
+function faultsOn({ operations }: FlowProgram, effect: IntendedEffect, boxes: Boxes): IntendedEffect['faults'] {
   const written = operations.filter(
     ({ trigger, instructions }) =>
       trigger.kind === 'request' && instructions.some((each) => each.kind === 'step' && each.line !== undefined),

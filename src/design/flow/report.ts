@@ -9,8 +9,8 @@ import { runFirstRequest, type Counterexample, type FlowResult } from './engine/
 import { MAX_FAILURES } from './engine/messages.ts';
 import { OtherDialect, type NotModeled } from './engine/values.ts';
 import { explainCounterexample, tellFlaw } from './explanations.ts';
-import type { Flaw } from './judges.ts';
-import type { Remark } from './language/assembly.ts';
+import type { FlowFlaw } from './judges.ts';
+import type { FlowRemark } from './language/assembly.ts';
 import type { Runnable } from './runnable.ts';
 import { isMySql, isOtherSql, isRelative } from './stores.ts';
 import { phraseProbe, buildStory } from './story.ts';
@@ -51,7 +51,7 @@ function beyondModel({
     : { ...report, notes: [{ message: `No verdict, because here ${message}.`, line }] };
 }
 
-export function reportOnFailure(counterexample: Counterexample<Flaw>, runnable: Runnable): FlowReport {
+export function reportOnFailure(counterexample: Counterexample<FlowFlaw>, runnable: Runnable): FlowReport {
   const { damage, events } = counterexample;
   const terminals = writeTerminalScript(events, runnable);
   const notes = toFlowProblems(runnable.assumptions);
@@ -83,7 +83,7 @@ export function reportOnBreaches({ runs: [worst, ...rest], isComplete }: Breache
 }
 
 /** Lists each remark once, in the order of the lines. */
-function toFlowProblems(remarks: readonly Remark[]): FlowProblem[] {
+function toFlowProblems(remarks: readonly FlowRemark[]): FlowProblem[] {
   const all = remarks.flatMap(({ message, line }) => (line === undefined ? [] : { message, line }));
   return [...new Map(all.map((each) => [`${each.line} ${each.message}`, each])).values()].toSorted(
     (one, other) => one.line - other.line,
@@ -97,7 +97,7 @@ function isUsed(box: string, { program }: Runnable): boolean {
 }
 
 /** What can happen to the real system, and a pass doesn't cover. */
-function limitsOf({ coverage }: FlowResult<Flaw>, { program, boxes }: Runnable): readonly string[] {
+function limitsOf({ coverage }: FlowResult<FlowFlaw>, { program, boxes }: Runnable): readonly string[] {
   const hasTransactions = program.operations.some(({ instructions }) =>
     instructions.some((each) => each.kind === 'begin' && isLabeled(boxes.get(each.box)!, /dynamo/i)),
   );
@@ -111,7 +111,7 @@ function limitsOf({ coverage }: FlowResult<Flaw>, { program, boxes }: Runnable):
 }
 
 /** @param isOwn whether the flow's author has chosen the faults */
-export function reportOn(result: FlowResult<Flaw>, runnable: Runnable, isOwn: boolean): FlowReport {
+export function reportOn(result: FlowResult<FlowFlaw>, runnable: Runnable, isOwn: boolean): FlowReport {
   const { effect, program, notModeled, boxes } = runnable;
   const { verdict } = result;
   const rejected = notModeled.find((each) => each instanceof OtherDialect);

@@ -3,21 +3,21 @@ import type { FlowProblem } from '../../shared/contract/flow/report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow/flow.ts';
 import type { Boxes } from './boxes.ts';
 import type { Judge } from './engine/check.ts';
-import type { Program } from './engine/program.ts';
+import type { FlowProgram } from './engine/program.ts';
 import type { NotModeled } from './engine/values.ts';
-import type { Flaw } from './judges.ts';
-import type { Remark } from './language/assembly.ts';
-import type { Invariant } from './language/invariants.ts';
+import type { FlowFlaw } from './judges.ts';
+import type { FlowRemark } from './language/assembly.ts';
+import type { FlowInvariant } from './language/invariants.ts';
 
 export interface Runnable {
-  readonly program: Program;
-  readonly judge: Judge<Flaw>;
+  readonly program: FlowProgram;
+  readonly judge: Judge<FlowFlaw>;
   readonly effect: IntendedEffect;
   readonly boxes: Boxes;
   /** What keeps a search without a failure from meaning "safe". */
   readonly notModeled: readonly NotModeled[];
-  readonly assumptions: readonly Remark[];
-  readonly invariants: readonly Invariant[];
+  readonly assumptions: readonly FlowRemark[];
+  readonly invariants: readonly FlowInvariant[];
   /** The operations whose headings leave the number of requests open. */
   readonly uncounted: ReadonlySet<string>;
   /** The operation that runs twice by default, which the flow's own invariants may not expect. */

@@ -1,18 +1,18 @@
 /** How the product behind a box behaves, going by its kind and its label. The sources are in docs/reference/flows.md. */
-import type { Level, Store } from './engine/program.ts';
+import type { FlowIsolation, Store } from './engine/program.ts';
 import type { Box } from '../run/design.ts';
 import { LEVELS } from '../../engine/building-blocks/isolation-levels.ts';
 import { isLabeled, traitsOf } from './capabilities.ts';
 
 export type Isolation = 'read committed' | 'repeatable read' | 'serializable';
 
-const POSTGRESQL: Readonly<Record<Isolation, Level>> = {
+const POSTGRESQL: Readonly<Record<Isolation, FlowIsolation>> = {
   'read committed': LEVELS['read-committed'],
   'repeatable read': LEVELS.snapshot,
   serializable: LEVELS['serializable-snapshot'],
 };
 
-const INNODB: Readonly<Record<Isolation, Level>> = {
+const INNODB: Readonly<Record<Isolation, FlowIsolation>> = {
   'read committed': LEVELS['read-committed'],
   'repeatable read': LEVELS['unchecked-snapshot'],
   serializable: LEVELS['range-locks'],
@@ -35,7 +35,7 @@ function defaultOf(box: Box): Isolation | undefined {
 }
 
 /** The level of a transaction that asks for this isolation, or for none. */
-export function levelOf(box: Box, asked = defaultOf(box)): Level {
+export function levelOf(box: Box, asked = defaultOf(box)): FlowIsolation {
   if (isMySql(box)) return INNODB[asked ?? 'repeatable read'];
   if (box.kind === 'document-store') return POSTGRESQL[asked ?? 'repeatable read'];
   if (box.kind !== 'database') return POSTGRESQL['read committed'];

@@ -1,12 +1,12 @@
 /** A run as a sequence diagram on the candidate's boxes, and as an interviewer's question. */
-import type { Story, StoryRow } from '../../shared/contract/flow/report.ts';
+import type { FlowStory, StoryRow } from '../../shared/contract/flow/report.ts';
 import { listed } from '../../shared/util/text.ts';
 import { traceArrival, findFeed } from './arrival.ts';
 import type { Counterexample } from './engine/check.ts';
 import { MAX_LEASE_SECONDS } from './engine/clock.ts';
-import type { Actor, FlowEvent, StepEvent } from './engine/events.ts';
-import type { Operation } from './engine/program.ts';
-import type { Message } from './engine/world.ts';
+import type { FlowActor, FlowEvent, StepEvent } from './engine/events.ts';
+import type { FlowOperation } from './engine/program.ts';
+import type { QueuedMessage } from './engine/world.ts';
 import type { Runnable } from './runnable.ts';
 import { amountOf } from './wording.ts';
 
@@ -45,7 +45,7 @@ const FATES = {
   gone: "fails, but the message won't come again",
 } as const;
 
-export function buildStory(events: readonly FlowEvent[], runnable: Runnable): Story {
+export function buildStory(events: readonly FlowEvent[], runnable: Runnable): FlowStory {
   const { program, boxes } = runnable;
   const drafts = withoutIdlePolls(events, runnable).flatMap((event) => {
     const draft = draftEvent(event, events, runnable);
@@ -145,7 +145,7 @@ function tellVia(ids: readonly string[], { effect, boxes }: Runnable): string {
   return effect.placement && ids.length > 0 ? ` (via ${listed(ids.map((id) => boxes.label(id)))})` : '';
 }
 
-export function tellArguments({ request }: Pick<Actor, 'request'>, { program }: Runnable): string {
+export function tellArguments({ request }: Pick<FlowActor, 'request'>, { program }: Runnable): string {
   const stated = [...program.requests[request]!.arguments].filter(
     ([name]) => !['user', 'request_id', '_request'].includes(name),
   );
@@ -153,7 +153,7 @@ export function tellArguments({ request }: Pick<Actor, 'request'>, { program }: 
 }
 
 /** The fields that its consumer reads. */
-export function tellFields({ payload }: Message, { program }: Runnable): string {
+export function tellFields({ payload }: QueuedMessage, { program }: Runnable): string {
   const fields = program.slots.row(payload)!.flatMap((value, index) => {
     const name = /^message\.(.+)/.exec(program.variables[index]!)?.[1];
     return name && value !== null ? `${name}: ${value}` : [];
@@ -167,7 +167,7 @@ function tellLeap(amount: number): string {
   return amount % 60 === 0 ? `${amount / 60} min` : `${amount} s`;
 }
 
-function tellBoxEvent(event: Exclude<FlowEvent, { actor: Actor }>): string {
+function tellBoxEvent(event: Exclude<FlowEvent, { actor: FlowActor }>): string {
   if (event.kind === 'time passes') return `the clock moves on by ${tellLeap(event.seconds)}`;
   if (event.kind === 'key expires') return `${event.key} expires`;
   if (event.kind === 'rewind') return 'replays from an earlier offset';
@@ -177,12 +177,12 @@ function tellBoxEvent(event: Exclude<FlowEvent, { actor: Actor }>): string {
 }
 
 /** Whether a call of the attempt that crashes lands later. */
-function isCalling(crash: FlowEvent & { actor: Actor }, events: readonly FlowEvent[]): boolean {
+function isCalling(crash: FlowEvent & { actor: FlowActor }, events: readonly FlowEvent[]): boolean {
   return events.some((event) => event.kind === 'step' && event.actor.isLate && event.actor.id === crash.actor.id);
 }
 
-function repeatsOf({ id, operation, request }: Actor, events: readonly FlowEvent[]): number {
-  const isEarlier = (actor: Actor): boolean =>
+function repeatsOf({ id, operation, request }: FlowActor, events: readonly FlowEvent[]): number {
+  const isEarlier = (actor: FlowActor): boolean =>
     actor.operation === operation && actor.request === request && actor.id < id;
   const starts = events.filter((each) => each.kind === 'start');
   const payload = starts.find(({ actor }) => actor.id === id)?.message?.payload;
@@ -237,7 +237,7 @@ export function phraseProbe({ events, needsRace }: Counterexample<unknown>, runn
 
 /** What happens to an attempt that gets no answer. */
 function tellCaller(
-  operation: Operation,
+  operation: FlowOperation,
   { effect, boxes }: Runnable,
 ): Record<'retries' | 'givesUp' | 'timesOut', string> {
   const { kind, from } = traceArrival(operation, effect, boxes);

@@ -3,16 +3,16 @@ import type { TaskView } from '../../shared/contract/flow/editor.ts';
 import type { FlowFault, IntendedEffect } from '../../shared/contract/flow/flow.ts';
 import type { Boxes } from './boxes.ts';
 import { isLabeled, traitsOf } from './capabilities.ts';
-import type { Instruction, Operation, Program } from './engine/program.ts';
-import type { Value } from './engine/values.ts';
+import type { Instruction, FlowOperation, FlowProgram } from './engine/program.ts';
+import type { FlowValue } from './engine/values.ts';
 import { linesOf } from './language/compile.ts';
 import { nameInHeading, parseSections } from './language/sections.ts';
 import { declaredIn, hasItems } from './snippets.ts';
 import { isInMemory } from './stores.ts';
 
 /** A flow as far as it could be compiled. */
-interface Compiled extends Pick<Program, 'tables' | 'queues'> {
-  readonly operations: readonly Omit<Operation, 'live'>[];
+interface Compiled extends Pick<FlowProgram, 'tables' | 'queues'> {
+  readonly operations: readonly Omit<FlowOperation, 'live'>[];
 }
 
 const FAULTS: Readonly<Record<Exclude<FlowFault, 'failover'>, string>> = {
@@ -57,7 +57,7 @@ export function operationsIn(given: string): { readonly name: string; readonly i
   }));
 }
 
-const tellValue = (value: Value): string => (typeof value === 'string' ? `'${value}'` : String(value));
+const tellValue = (value: FlowValue): string => (typeof value === 'string' ? `'${value}'` : String(value));
 
 /** Describes a fault. Returns nothing if the fault can't strike in these statements, on these boxes. */
 function tellFault(fault: FlowFault, { tables, operations, queues }: Compiled, boxes: Boxes): string[] {

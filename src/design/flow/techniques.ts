@@ -1,20 +1,20 @@
 /** Which techniques a flow's author has used, as its compiled statements show them. */
 import type { Technique } from '../../shared/contract/flow/flow.ts';
 import { expressionsOf, within } from './engine/liveness.ts';
-import type { Expression, Instruction, Operation, Program, Table } from './engine/program.ts';
+import type { Expression, Instruction, FlowOperation, FlowProgram, Table } from './engine/program.ts';
 
 /**
  * Finds the techniques that a program uses, outside the statements that a question has given.
  * @param name the only operation to look at
  */
-export function techniquesIn(program: Program, name?: string): ReadonlySet<Technique> {
+export function techniquesIn(program: FlowProgram, name?: string): ReadonlySet<Technique> {
   const operations = program.operations.filter((operation) => name === undefined || operation.name === name);
   return new Set(operations.flatMap((operation) => [...detectTechniques(operation, program)]));
 }
 
 function* detectTechniques(
-  { instructions, isSingleWriter, trigger }: Operation,
-  program: Program,
+  { instructions, isSingleWriter, trigger }: FlowOperation,
+  program: FlowProgram,
 ): Iterable<Technique> {
   const starts = instructions.flatMap(({ kind }, at) => (kind === 'step' ? at : []));
   const steps = starts

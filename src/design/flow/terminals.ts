@@ -2,12 +2,12 @@
 import type { ColumnType } from './engine/column-types.ts';
 import type { FlowEvent, StepEvent } from './engine/events.ts';
 import { parseTime, UNKNOWN_TIME } from './engine/times.ts';
-import type { Value } from './engine/values.ts';
-import type { Expression, Instruction, Program, Query, SortKey, Statement, Table } from './engine/program.ts';
+import type { FlowValue } from './engine/values.ts';
+import type { Expression, Instruction, FlowProgram, Query, SortKey, SqlStatement, Table } from './engine/program.ts';
 import type { Runnable } from './runnable.ts';
 import { isMySql, levelOf } from './stores.ts';
 
-function literalOf(value: Value): string {
+function literalOf(value: FlowValue): string {
   const time = parseTime(value);
   if (time) return `${time.isInstant ? 'now() + ' : ''}interval '${Math.round(time.seconds)}' second`;
   if (value === UNKNOWN_TIME) return 'now()';
@@ -68,7 +68,7 @@ const RESERVED =
 
 /** Prints statements with the values that their variables had. */
 class Printer {
-  private readonly program: Program;
+  private readonly program: FlowProgram;
   private readonly isMySql: boolean;
   private readonly scopes: { readonly table: Table; readonly isExcluded?: boolean }[] = [];
   /** A value that was written to each column, which tells its type. */
@@ -76,7 +76,7 @@ class Printer {
   private event: StepEvent | undefined = undefined;
   private qualifies = false;
 
-  constructor(program: Program, forMySql: boolean) {
+  constructor(program: FlowProgram, forMySql: boolean) {
     this.program = program;
     this.isMySql = forMySql;
   }
@@ -142,7 +142,7 @@ class Printer {
     return kind === 'integer' && above === -1 ? 'integer unsigned' : undefined;
   }
 
-  private statement(statement: Statement): string {
+  private statement(statement: SqlStatement): string {
     const { table, where } = statement.query;
     const name = this.name(table.name);
     const written = (column: number, value: Expression): string => {
@@ -150,7 +150,7 @@ class Printer {
       if (sql !== 'null' && value.kind !== 'column') this.samples.set(`${table.name} ${column}`, sql);
       return sql;
     };
-    const changes = (set: (Statement & { kind: 'update' })['set']): string =>
+    const changes = (set: (SqlStatement & { kind: 'update' })['set']): string =>
       set.map(([column, value]) => `${this.name(table.columns[column]!)} = ${written(column, value)}`).join(', ');
     this.scopes.splice(0, Infinity, { table });
     if (statement.kind === 'update') return `update ${name} set ${changes(statement.set)}${this.where(where)}`;

@@ -3,16 +3,16 @@
  * break it never ran, or if its invariant looks at the wrong thing.
  */
 import { listed } from '../../shared/util/text.ts';
-import type { Coverage } from './engine/environment.ts';
+import type { FlowCoverage } from './engine/environment.ts';
 import { entryIn, isLease } from './engine/keyspace.ts';
 import { expressionsOf, within } from './engine/liveness.ts';
-import type { Branch, Expression, Program, Statement, Table } from './engine/program.ts';
-import type { Row } from './engine/slots.ts';
-import type { Value } from './engine/values.ts';
+import type { ConditionalBlock, Expression, FlowProgram, SqlStatement, Table } from './engine/program.ts';
+import type { StoredRow } from './engine/slots.ts';
+import type { FlowValue } from './engine/values.ts';
 import { OUTSIDE } from './language/assembly.ts';
-import { FIRST_FREE_SCOPE, type Invariant } from './language/invariants.ts';
+import { FIRST_FREE_SCOPE, type FlowInvariant } from './language/invariants.ts';
 
-export interface Finding {
+export interface VacuityFinding {
   readonly message: string;
   readonly line: number;
   /** Whether the pass says nothing about what the author meant. */
@@ -21,12 +21,12 @@ export interface Finding {
 
 /** The blocks that no run has entered. A loop or a cleanup has several copies of one block. */
 export function unreachedIn(
-  { operations }: Program,
-  { instructions: covered }: Coverage,
-): readonly (Branch & { readonly operation: string })[] {
+  { operations }: FlowProgram,
+  { instructions: covered }: FlowCoverage,
+): readonly (ConditionalBlock & { readonly operation: string })[] {
   return operations.flatMap(({ name, instructions }) => {
     const branches = instructions.filter((each) => each.kind === 'branch');
-    const copiesOf = ({ line, text }: Branch): Branch[] =>
+    const copiesOf = ({ line, text }: ConditionalBlock): ConditionalBlock[] =>
       branches.filter((each) => each.line === line && each.text === text);
     const unreached = branches.filter(
       (each) => copiesOf(each)[0] === each && !copiesOf(each).some((copy) => covered.has(copy)),
@@ -36,10 +36,10 @@ export function unreachedIn(
 }
 
 export function checkVacuity(
-  program: Program,
-  invariants: readonly Invariant[],
-  coverage: Coverage,
-): readonly Finding[] {
+  program: FlowProgram,
+  invariants: readonly FlowInvariant[],
+  coverage: FlowCoverage,
+): readonly VacuityFinding[] {
   const own = invariants.filter(({ line, when }) => line !== undefined && when !== 'sometimes');
   const idle = own.filter((invariant) => isUntouched(invariant, program, coverage));
   return [
@@ -60,16 +60,16 @@ export function checkVacuity(
 
 /** The first invariant, if no run changes anything that any of them reads. Those that a task gives count too. */
 export function findUntested(
-  program: Program,
-  invariants: readonly Invariant[],
-  coverage: Coverage,
-): Invariant | undefined {
+  program: FlowProgram,
+  invariants: readonly FlowInvariant[],
+  coverage: FlowCoverage,
+): FlowInvariant | undefined {
   const promises = invariants.filter(({ when }) => when !== 'sometimes');
   return promises.every((invariant) => isUntouched(invariant, program, coverage)) ? promises[0] : undefined;
 }
 
-function idleWrites({ operations }: Program, { instructions: covered }: Coverage): readonly Finding[] {
-  const writes = new Map<number, Statement[]>();
+function idleWrites({ operations }: FlowProgram, { instructions: covered }: FlowCoverage): readonly VacuityFinding[] {
+  const writes = new Map<number, SqlStatement[]>();
   for (const { instructions } of operations) {
     let line: number | undefined;
     for (const each of instructions) {
@@ -84,7 +84,11 @@ function idleWrites({ operations }: Program, { instructions: covered }: Coverage
 }
 
 /** A lock with a TTL looks safe as long as it can't expire. */
-function lastingLeases(program: Program, coverage: Coverage, line: number | undefined): readonly Finding[] {
+function lastingLeases(
+  program: FlowProgram,
+  coverage: FlowCoverage,
+  line: number | undefined,
+): readonly VacuityFinding[] {
   const keys = program.tables.flatMap((table) => (table.isKeyspace ? rowsOf(table, program, coverage) : []));
   const lease = program.faults.includes('lock expiry') ? undefined : keys.find((row) => isLease(entryIn(row)));
   return lease && line !== undefined
@@ -92,7 +96,10 @@ function lastingLeases(program: Program, coverage: Coverage, line: number | unde
     : [];
 }
 
-function lastingDeadlines({ durations, faults, workers }: Program, line: number | undefined): readonly Finding[] {
+function lastingDeadlines(
+  { durations, faults, workers }: FlowProgram,
+  line: number | undefined,
+): readonly VacuityFinding[] {
   if (line === undefined || durations.size === 0) return [];
   const canPass = [...durations.values()];
   if (canPass.includes(true) && !faults.includes('lock expiry'))
@@ -102,7 +109,7 @@ function lastingDeadlines({ durations, faults, workers }: Program, line: number 
     : [];
 }
 
-function nullComparisons({ condition, line }: Invariant): readonly Finding[] {
+function nullComparisons({ condition, line }: FlowInvariant): readonly VacuityFinding[] {
   const isNull = (each: Expression): boolean => each.kind === 'value' && each.value === null;
   const comparesNull = within(condition).some(
     (each) => each.kind === 'apply' && each.name === '=' && each.operands.some(isNull),
@@ -115,10 +122,10 @@ function nullComparisons({ condition, line }: Invariant): readonly Finding[] {
  * that has given null.
  */
 function nullsTakenForZero(
-  { condition, line }: Invariant,
-  program: Program,
-  { versions }: Coverage,
-): readonly Finding[] {
+  { condition, line }: FlowInvariant,
+  program: FlowProgram,
+  { versions }: FlowCoverage,
+): readonly VacuityFinding[] {
   const { tables, slots } = program;
   return within(condition).flatMap((each) => {
     const operand = each.kind === 'apply' && each.name === 'coalesce' ? each.operands[0] : undefined;
@@ -134,7 +141,7 @@ function nullsTakenForZero(
   });
 }
 
-function idlePremises({ condition, line }: Invariant, { implications }: Coverage): readonly Finding[] {
+function idlePremises({ condition, line }: FlowInvariant, { implications }: FlowCoverage): readonly VacuityFinding[] {
   const isIdle = within(condition).some(
     (each) => each.kind === 'apply' && each.isImplication && !implications.has(each),
   );
@@ -143,7 +150,7 @@ function idlePremises({ condition, line }: Invariant, { implications }: Coverage
     : [];
 }
 
-function isUntouched({ condition, tables }: Invariant, program: Program, coverage: Coverage): boolean {
+function isUntouched({ condition, tables }: FlowInvariant, program: FlowProgram, coverage: FlowCoverage): boolean {
   const readsResults = within(condition).some(
     ({ kind }) => kind === 'answers' || kind === 'published' || kind === 'fact',
   );
@@ -152,7 +159,7 @@ function isUntouched({ condition, tables }: Invariant, program: Program, coverag
 }
 
 /** Every row that the table has had in some run. */
-function rowsOf(table: Table, { slots }: Program, { versions }: Coverage): readonly Row[] {
+function rowsOf(table: Table, { slots }: FlowProgram, { versions }: FlowCoverage): readonly StoredRow[] {
   const written = slots
     .of(table.index)
     .flatMap((slot) => [...(versions.get(slot) ?? [])].map((number) => slots.row(number)));
@@ -163,14 +170,14 @@ function rowsOf(table: Table, { slots }: Program, { versions }: Coverage): reado
 interface Comparison {
   readonly table: Table;
   readonly column: number;
-  readonly values: Value[];
+  readonly values: FlowValue[];
   /** Whether it picks rows by their key, so that a number can be wrong too. */
   readonly isKey: boolean;
 }
 
-function findComparisons(condition: Expression, { tables }: Program): readonly Comparison[] {
+function findComparisons(condition: Expression, { tables }: FlowProgram): readonly Comparison[] {
   const comparisons: Comparison[] = [];
-  const add = (table: Table, column: number, value: Value, isKey: boolean): void => {
+  const add = (table: Table, column: number, value: FlowValue, isKey: boolean): void => {
     const known = comparisons.find((each) => each.table === table && each.column === column && !isKey && !each.isKey);
     if (known) known.values.push(value);
     else comparisons.push({ table, column, values: [value], isKey });
@@ -199,7 +206,11 @@ function findComparisons(condition: Expression, { tables }: Program): readonly C
 }
 
 /** A value that a guard keeps out is at least named by some statement. One that nothing names is likely a typo. */
-function unknownNames({ condition, line }: Invariant, program: Program, coverage: Coverage): readonly Finding[] {
+function unknownNames(
+  { condition, line }: FlowInvariant,
+  program: FlowProgram,
+  coverage: FlowCoverage,
+): readonly VacuityFinding[] {
   const instructions = program.operations.flatMap((operation) => operation.instructions);
   const writes = instructions.flatMap((each) =>
     each.kind === 'update'
@@ -215,7 +226,7 @@ function unknownNames({ condition, line }: Invariant, program: Program, coverage
   return findComparisons(condition, program).flatMap(({ table, column, values, isKey }) => {
     // The race finder itself names the states of a provider's calls, so none is a typo.
     if (table.box === OUTSIDE && table.columns[column] === '_state') return [];
-    const spelling = (value: Value): string =>
+    const spelling = (value: FlowValue): string =>
       table.types[column]!.isCaseless ? String(value).toLowerCase() : String(value);
     const known = new Set(
       [

@@ -3,16 +3,16 @@ import type { FlowRecord, IntendedEffect, Rule } from '../../shared/contract/flo
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { listed } from '../../shared/util/text.ts';
 import { FLOW_LIMITS } from './engine/check.ts';
-import type { Repair } from './engine/program.ts';
-import type { Damage, Part } from './rules/oracle.ts';
-import { countOf, REQUESTS, type Request, type Value } from './rules/values.ts';
+import type { FlowRepair } from './engine/program.ts';
+import type { Damage, RequiredOutcome } from './rules/oracle.ts';
+import { countOf, REQUESTS, type RequestNumber, type RuleValue } from './rules/values.ts';
 import type { Boxes } from './boxes.ts';
 
 export const CLIENTS = ['Ana', 'Ben', 'Cy', 'Dee', 'Eli', 'Fay'] as const;
 
-const clientOf = (request: Request): string => CLIENTS[request]!;
+const clientOf = (request: RequestNumber): string => CLIENTS[request]!;
 
-export const amountOf = (request: Request): number => 10 * (request + 1);
+export const amountOf = (request: RequestNumber): number => 10 * (request + 1);
 
 const nounOf = ({ name, example }: FlowRecord): string => example ?? `the ${name}`;
 
@@ -21,7 +21,7 @@ const TIMES: Readonly<Record<number, string>> = { 2: 'twice', 3: 'three times' }
 const timesOf = (count: number): string => TIMES[count] ?? `${count} times`;
 
 /** Words the value of a record that keeps only one request's write. */
-function tellValue(rule: Rule, value: Value): string {
+function tellValue(rule: Rule, value: RuleValue): string {
   const last = REQUESTS.findLast((request) => countOf(value, request) > 0);
   if (rule === 'one holder') return last === undefined ? 'free' : `taken by ${clientOf(last)}`;
   if (rule === 'highest wins') return last === undefined ? '0' : `${clientOf(last)}'s ${amountOf(last)}`;
@@ -69,12 +69,12 @@ const STUCK = {
   'needless refusal': "'s request is refused although nothing stands in its way.",
 } as const;
 
-function nameOf(part: Part): string {
+function nameOf(part: RequiredOutcome): string {
   if ('record' in part) return part.record.name;
   return part.kind === 'call' ? part.call.name : `"${part.name}" event`;
 }
 
-function presence(part: Part, request: Request, boxes: Boxes): string {
+function presence(part: RequiredOutcome, request: RequestNumber, boxes: Boxes): string {
   const [client, box] = [clientOf(request), boxes.label(part.box)];
   if (part.kind === 'call') return `the ${nameOf(part)} went through`;
   if (part.kind === 'event') return `the ${nameOf(part)} was published`;
@@ -85,7 +85,7 @@ function presence(part: Part, request: Request, boxes: Boxes): string {
   return `${box} applied it to the ${record.name}`;
 }
 
-function absence(part: Part, request: Request, boxes: Boxes): string {
+function absence(part: RequiredOutcome, request: RequestNumber, boxes: Boxes): string {
   if (part.kind === 'call') return `the ${nameOf(part)} is missing`;
   if (part.kind === 'event') return `the ${nameOf(part)} is never published`;
   const { record, value } = part;
@@ -98,13 +98,13 @@ function absence(part: Part, request: Request, boxes: Boxes): string {
   return `${box} ends up with ${tellValue(record.rule, value)} as ${nounOf(record)}`;
 }
 
-const REPAIRS: Readonly<Record<Repair, string>> = {
+const REPAIRS: Readonly<Record<FlowRepair, string>> = {
   reconciler: 'the reconciler has run',
   'cache expiry': 'a stale cache entry has expired',
   refund: 'a charge has been refunded',
 };
 
-export function tellRepairs(repairs: readonly Repair[]): string {
+export function tellRepairs(repairs: readonly FlowRepair[]): string {
   return `Some runs are right only once ${listed(
     repairs.map((repair) => REPAIRS[repair]),
     'or',

@@ -58,9 +58,9 @@ export interface Breaks {
   /** Names the boxes that have fewer servers than the load needs. Empty if there are none. */
   readonly sizing: string;
   /** A run past the first limit. It stands above the failures. */
-  readonly limit: Row;
+  readonly limit: ReportRow;
   /** The failures, worst first. */
-  readonly failures: readonly Row[];
+  readonly failures: readonly ReportRow[];
   /** One sentence for all failures that nobody notices. Empty if there are none. */
   readonly unnoticed: string;
   /** How many failures a large design left no time for. */
@@ -76,7 +76,7 @@ export interface Breaks {
 export type Harm = 'wrong' | 'lasting' | 'errors' | 'slow' | 'none';
 
 /** One sentence in three parts, which `sentenceOf` joins with arrows. */
-export interface Row {
+export interface ReportRow {
   /** What happens, such as `Redis restarts`. */
   readonly cause: string;
   /**
@@ -101,10 +101,10 @@ export interface Row {
   readonly check?: string;
 }
 
-export const sentenceOf = (row: Row): string => `${row.cause} → ${consequenceOf(row)}`;
+export const sentenceOf = (row: ReportRow): string => `${row.cause} → ${consequenceOf(row)}`;
 
 /** What follows the cause. */
-export function consequenceOf({ spread, effect }: Pick<Row, 'spread' | 'effect'>): string {
+export function consequenceOf({ spread, effect }: Pick<ReportRow, 'spread' | 'effect'>): string {
   return spread === '' ? effect : `${spread} → ${effect}`;
 }
 
@@ -112,11 +112,11 @@ export function consequenceOf({ spread, effect }: Pick<Row, 'spread' | 'effect'>
 export interface Comparison {
   readonly meetsGoals: readonly [boolean, boolean];
   /** The goals, the limit, the cost, and then the failures, worst first. */
-  readonly rows: readonly ComparedRow[];
+  readonly rows: readonly DesignComparisonRow[];
   readonly notes: readonly string[];
 }
 
-export interface ComparedRow {
+export interface DesignComparisonRow {
   /** A goal, `Most load`, `Cost`, or the cause of a failure. */
   readonly subject: string;
   readonly cells: readonly [ComparedCell, ComparedCell];
@@ -142,7 +142,7 @@ export interface Tryout {
 
 export interface TriedFailure {
   readonly when: FailureName;
-  readonly row: Row;
+  readonly row: ReportRow;
   readonly users: 'served' | 'delayed' | 'failed';
   /** Only a run with the goal that nothing is lost follows single writes. */
   readonly data: 'kept' | 'lost' | 'unchecked';

@@ -8,7 +8,7 @@ const SHARE_OF_ESTIMATES = 0.8;
 /** Trouble that begins late would leave nothing for the other rows. */
 const SHARE_OF_ONE_CHECK = 0.2;
 
-export class Budget {
+export class ReportBudget {
   private readonly steps: number;
   private spent = 0;
 

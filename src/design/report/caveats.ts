@@ -1,5 +1,5 @@
 /** Notices where a verdict rests on our guess about the drawing, so that the headline can say so. */
-import type { Check } from '../../shared/contract/design/board.ts';
+import type { ImportDoubt } from '../../shared/contract/design/board.ts';
 import type { Caveat } from '../../shared/contract/design/design.ts';
 import { listed } from '../../shared/util/text.ts';
 import { KINDS } from '../run/kinds.ts';
@@ -15,15 +15,15 @@ import { hasDefaultLoad, loadInNotes, rateAmong, sendersIn } from '../drawing/re
 import { parseAndInterpret } from '../drawing/reading/read-design.ts';
 import type { BoxReading, DesignReading } from '../drawing/reading/reading.ts';
 import { holdsData } from '../drawing/reading/senses.ts';
-import type { Source } from '../drawing/reading/source.ts';
+import type { DrawingSource } from '../drawing/reading/source.ts';
 import { formatPhrase } from '../drawing/reading/values.ts';
 import { findEvenSplit, unansweredReadsIn, findUnstoredWrites } from './guessed-routes.ts';
 import { firstOf, requestRate } from './words.ts';
 import { usedParts } from './failures.ts';
 
 interface Drawing extends DesignReading {
-  readonly source: Source;
-  readonly checks: readonly Check[];
+  readonly source: DrawingSource;
+  readonly checks: readonly ImportDoubt[];
   /** The ids of the boxes that send or get requests. */
   readonly active: ReadonlySet<string>;
 }

@@ -8,7 +8,7 @@ import {
   consequenceOf,
   sentenceOf,
   type ComparedCell,
-  type ComparedRow,
+  type DesignComparisonRow,
   type Comparison,
   type GoalResult,
   type Progress,
@@ -16,7 +16,7 @@ import {
 import { compareEffects, type Effect } from './effect.ts';
 import { listFailures } from './failures.ts';
 import { measureBaseline } from './incident.ts';
-import { findLoadLimit, type Limit } from './limit.ts';
+import { findLoadLimit, type LoadLimit } from './limit.ts';
 import { mostLoad, ownLoad } from './load.ts';
 import { checkUp, tellCheckup } from './overview.ts';
 import { announcer, bearableLoad, notesOn, runFailure, type FailureOutcome } from './what-breaks.ts';
@@ -78,7 +78,7 @@ export function compare(
   };
 }
 
-function goalRow(results: Pair<GoalResult>): ComparedRow {
+function goalRow(results: Pair<GoalResult>): DesignComparisonRow {
   return {
     subject: results[0].title,
     cells: each(results, ({ isMet, seen, replay }) => ({
@@ -89,7 +89,7 @@ function goalRow(results: Pair<GoalResult>): ComparedRow {
   };
 }
 
-function limitRow(limits: Pair<Limit>): ComparedRow {
+function limitRow(limits: Pair<LoadLimit>): DesignComparisonRow {
   return {
     subject: 'Most load',
     cells: each(limits, ({ row }) => ({ text: sentenceOf(row), replay: row.replay })),
@@ -98,7 +98,7 @@ function limitRow(limits: Pair<Limit>): ComparedRow {
 }
 
 /** Compares the failures, worst first, without the failures that nobody notices in either design. */
-function failureRows(outcomes: Pair<readonly FailureOutcome[]>): readonly ComparedRow[] {
+function failureRows(outcomes: Pair<readonly FailureOutcome[]>): readonly DesignComparisonRow[] {
   const keys = new Set(outcomes.flat().map(({ failure }) => failure.key));
   return [...keys]
     .map((key) => each(outcomes, (list) => list.find(({ failure }) => failure.key === key)))
@@ -125,12 +125,12 @@ function cellOf(outcome: FailureOutcome | undefined, rival: FailureOutcome | und
   return { text: consequenceOf(row) + total, replay: row.replay };
 }
 
-function milder(effects: Pair<Effect>): Pick<ComparedRow, 'better'> {
+function milder(effects: Pair<Effect>): Pick<DesignComparisonRow, 'better'> {
   if (effects[0].harm === effects[1].harm) return lower(each(effects, ({ weight }) => weight + 1));
   return { better: compareEffects(...effects) < 0 ? 0 : 1 };
 }
 
-function lower([one, other]: Pair<number>): Pick<ComparedRow, 'better'> {
+function lower([one, other]: Pair<number>): Pick<DesignComparisonRow, 'better'> {
   if (CLEARLY * one < other) return { better: 0 };
   return CLEARLY * other < one ? { better: 1 } : {};
 }

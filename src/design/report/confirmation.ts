@@ -6,19 +6,19 @@ import { percent } from '../../shared/util/numbers.ts';
 import { experienceOf, type Second } from '../run/measurements.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import { about, callsTo, duration } from './words.ts';
-import type { Harm, Row } from './answers.ts';
-import type { Budget } from './budget.ts';
+import type { Harm, ReportRow } from './answers.ts';
+import type { ReportBudget } from './budget.ts';
 import { missedLevel, type Effect, type Symptom } from './effect.ts';
 import { scheduleOf, type Failure } from './failures.ts';
-import { excessBacklog, hasErrors, isSlow, type Baseline, type Incident } from './incident.ts';
+import { excessBacklog, hasErrors, isSlow, type UsualMetrics, type Incident } from './incident.ts';
 import { loadFrom, PACE, tellLevel, warmUpOf, wayOf } from './load.ts';
 import { findVanishedCalls } from './spread.ts';
 import { STRAINED, Trial, type Span } from './trial.ts';
 
 /** What an estimate says, and what it takes to check it. */
-export interface Claim {
+export interface EstimateClaim {
   readonly failure: Failure;
-  readonly usual: Baseline;
+  readonly usual: UsualMetrics;
   readonly symptom: Symptom;
   readonly size: number | undefined;
   /** The seconds from the failure until the symptom has its size, and the steps of an exact run that goes that far. */
@@ -92,7 +92,7 @@ export function dependsOnScale({ failure, trial, start }: Incident, { symptom }:
  * What a scaled-down run claims about a failure's harm. Undefined if there is nothing to check: the run was exact, or
  * only an exact run saw the harm.
  */
-export function findClaim(estimate: Incident, { symptom, size, harm }: Effect): Claim | undefined {
+export function findClaim(estimate: Incident, { symptom, size, harm }: Effect): EstimateClaim | undefined {
   const { failure, usual, trial, start } = estimate;
   if (!symptom || trial.scale === 1) return undefined;
   let second = start + 1;
@@ -104,7 +104,7 @@ export function findClaim(estimate: Incident, { symptom, size, harm }: Effect): 
 }
 
 /** The row with what an exact run says about it. Where the two disagree, the exact run wins. */
-export function confirmRow(row: Row, claim: Claim, budget: Budget): Row {
+export function confirmRow(row: ReportRow, claim: EstimateClaim, budget: ReportBudget): ReportRow {
   const { failure, symptom, size, onset } = claim;
   const allowed = budget.forCheck;
   if (claim.steps > allowed) return { ...row, check: TOO_LONG };
@@ -150,12 +150,12 @@ function reaches(sighting: Sighting | undefined, size: number | undefined): bool
   return sighting !== undefined && (size === undefined || AGREEMENT * sighting.size! >= size);
 }
 
-function exactScaleOf({ load }: Baseline): number {
+function exactScaleOf({ load }: UsualMetrics): number {
   return Math.ceil(load / PACE.exact);
 }
 
 /** The run is idle for as much of its warm-up as requests don't need to get everywhere. */
-function prepareExactRun({ failure, usual }: Claim): Run {
+function prepareExactRun({ failure, usual }: EstimateClaim): Run {
   const { design, plan } = usual.trial;
   const start = warmUpOf(plan);
   const idle = Math.max(0, start - Math.max(MIN_WARM_UP, (2 * wayOf(plan)) / SECOND));

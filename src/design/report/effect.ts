@@ -4,8 +4,8 @@ import { percent } from '../../shared/util/numbers.ts';
 import { listed } from '../../shared/util/text.ts';
 import { experienceOf } from '../run/measurements.ts';
 import type { Harm } from './answers.ts';
-import { excessBacklog, WATCH, type Baseline, type Incident } from './incident.ts';
-import { isOverloaded, judgeServiceLevels, tellLevel, type Level } from './load.ts';
+import { excessBacklog, WATCH, type UsualMetrics, type Incident } from './incident.ts';
+import { isOverloaded, judgeServiceLevels, tellLevel, type GoalLevel } from './load.ts';
 import { findVanishedCalls } from './spread.ts';
 import type { Span, Trial } from './trial.ts';
 import { about, callsTo, duration } from './words.ts';
@@ -136,7 +136,7 @@ function assessDelays(incident: Incident): Effect | undefined {
  * The goal that a trial misses by clearly more than usual, if any. A tight goal can be missed by less than people
  * notice. Errors matter more than delays.
  */
-export function missedLevel(usual: Baseline, trial: Trial, span: Span): Level | undefined {
+export function missedLevel(usual: UsualMetrics, trial: Trial, span: Span): GoalLevel | undefined {
   const missed = judgeServiceLevels(trial, span).filter(
     ({ isMet, value }, goal) => !isMet && value > 1.5 * usual.levels[goal]!.value,
   );

@@ -8,8 +8,8 @@ import { maxLoadFactorOf } from './capacity/ceilings.ts';
 import { findSaturation, type Saturation } from './capacity/saturation.ts';
 import { autoscaledCountsFor, applyCounts, type CountOverride } from './capacity/sizing.ts';
 import { requestRate } from './words.ts';
-import type { Row } from './answers.ts';
-import { findBottleneck, harmOf, findLoadLimit, tellBacklogs, tellLoad, tellStrain, type Limit } from './limit.ts';
+import type { ReportRow } from './answers.ts';
+import { findBottleneck, harmOf, findLoadLimit, tellBacklogs, tellLoad, tellStrain, type LoadLimit } from './limit.ts';
 import { awaitedParts, busyShare, mostLoad, PACE, tellLevel, testWhileBacklogGrows, type LoadTest } from './load.ts';
 import type { Checkup } from './overview.ts';
 import { SATURATED, type Trial } from './trial.ts';
@@ -17,7 +17,7 @@ import { SATURATED, type Trial } from './trial.ts';
 /** This factor takes the load far enough past a limit for a short run to show it. */
 const OVERSHOOT = 1.25;
 
-export function findFirstLimit(checkup: Checkup): Limit {
+export function findFirstLimit(checkup: Checkup): LoadLimit {
   const { test: own } = checkup;
   const { design, plan } = own.trial;
   const saturation = findSaturation(plan);
@@ -45,7 +45,7 @@ function ratesFor({ design, plan }: Trial, load: number): readonly CountOverride
   }));
 }
 
-function breachRowOf({ test, breaches }: Checkup): Row | undefined {
+function breachRowOf({ test, breaches }: Checkup): ReportRow | undefined {
   const missed = goalsOf(test.trial.design)
     .map((goal) => propertyOf(goal))
     .filter(({ id }) => breaches.has(id));
@@ -60,7 +60,7 @@ function breachRowOf({ test, breaches }: Checkup): Row | undefined {
   };
 }
 
-function buildRow(own: LoadTest, test: LoadTest, saturation: Saturation | undefined): Row {
+function buildRow(own: LoadTest, test: LoadTest, saturation: Saturation | undefined): ReportRow {
   const { trial, levels } = test;
   const missed = levels.filter(({ isMet }) => !isMet).map(tellLevel);
   const backlogs = tellBacklogs(test);

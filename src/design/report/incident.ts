@@ -24,7 +24,7 @@ export const EXACT_LOAD = { strike: 1_500, rest: 30 } as const;
 const FAILOVER_TRIES = 6;
 
 /** What is usual, at the scale at which failures are run. */
-export interface Baseline extends LoadTest {
+export interface UsualMetrics extends LoadTest {
   /** The p99 latency, by kind of request. */
   readonly p99: readonly Micros[];
   readonly errors: number;
@@ -32,7 +32,7 @@ export interface Baseline extends LoadTest {
 
 export interface Incident {
   readonly failure: Failure;
-  readonly usual: Baseline;
+  readonly usual: UsualMetrics;
   readonly trial: Trial;
   /** The run that judged the goals about single requests, if the design has any. */
   readonly exact: Trial;
@@ -47,14 +47,14 @@ export interface Incident {
   readonly breaches: readonly Breach[];
 }
 
-export function measureBaseline(design: Design, load: number): Baseline {
+export function measureBaseline(design: Design, load: number): UsualMetrics {
   const test = testLoad(design, load, PACE.coarse);
   const seconds = test.trial.users(test.span);
   const p99 = test.trial.plan.requests.map((_, kind) => experienceOf(seconds, kind).percentile(99) || Infinity);
   return { ...test, p99, errors: experienceOf(seconds).errors };
 }
 
-export function runIncident(usual: Baseline, failure: Failure): Incident {
+export function runIncident(usual: UsualMetrics, failure: Failure): Incident {
   const { design, plan } = usual.trial;
   const start = warmUpOf(plan) + 1;
   const repair = start + failure.lasts;
@@ -77,20 +77,20 @@ export function runIncident(usual: Baseline, failure: Failure): Incident {
 }
 
 /** The messages in a queue at the end of a second; 0 unless they are clearly more than usual. */
-export function excessBacklog(usual: Baseline, trial: Trial, queue: Part, second: number): number {
+export function excessBacklog(usual: UsualMetrics, trial: Trial, queue: Part, second: number): number {
   if (queue.behavior !== 'queue' || backlogGrowth(usual, queue) > 0) return 0;
   const backlog = trial.mean(queue, 'queue', [second, second + 1]);
   const mean = (field: 'queue' | 'arrivals'): number => usual.trial.mean(queue, field, usual.span);
   return backlog > 2 * mean('queue') + mean('arrivals') + 5 * trial.scale ? backlog : 0;
 }
 
-export function hasErrors(usual: Baseline, trial: Trial, span: Span): boolean {
+export function hasErrors(usual: UsualMetrics, trial: Trial, span: Span): boolean {
   const { errors, requests } = experienceOf(trial.users(span));
   const byChance = 4 * Math.sqrt((usual.errors * trial.scale) / Math.max(1, requests));
   return errors >= usual.errors + byChance + NOTICEABLE_ERRORS;
 }
 
-export function isSlow(usual: Baseline, trial: Trial, span: Span): boolean {
+export function isSlow(usual: UsualMetrics, trial: Trial, span: Span): boolean {
   const seconds = trial.users(span);
   return usual.p99.some(
     (p99, kind) => experienceOf(seconds, kind).percentile(99) > p99 + Math.max(p99, NOTICEABLE_DELAY),
@@ -98,7 +98,7 @@ export function isSlow(usual: Baseline, trial: Trial, span: Span): boolean {
 }
 
 /** Runs on until every message that was under way has been delivered again. */
-function runExactTrials({ load }: Baseline, failure: Failure, start: number, scaled: Trial): readonly Trial[] {
+function runExactTrials({ load }: UsualMetrics, failure: Failure, start: number, scaled: Trial): readonly Trial[] {
   const { design, plan } = scaled;
   const timeouts = plan.parts.map(({ behavior, settings }) => (behavior === 'queue' ? settings.visibilityTimeout : 0));
   const end = start + failure.lasts + CALM + Math.min(WATCH, Math.ceil(Math.max(...timeouts) / SECOND));

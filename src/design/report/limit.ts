@@ -3,7 +3,7 @@ import type { Part } from '../run/part.ts';
 import { greatest } from '../../shared/util/greatest.ts';
 import { percent } from '../../shared/util/numbers.ts';
 import { listed } from '../../shared/util/text.ts';
-import type { Harm, Row } from './answers.ts';
+import type { Harm, ReportRow } from './answers.ts';
 import {
   awaitedParts,
   backlogGrowth,
@@ -18,10 +18,10 @@ import type { Checkup } from './overview.ts';
 import { STRAINED } from './trial.ts';
 import { about, rateAt, requestRate } from './words.ts';
 
-export interface Limit {
+export interface LoadLimit {
   /** The highest load that the design carries; 0 if no load is low enough. */
   readonly load: number;
-  readonly row: Row;
+  readonly row: ReportRow;
 }
 
 /** The search ends once the limit is known within this factor. */
@@ -31,7 +31,7 @@ const MIN_SHARE = 0.001;
 /** Calls that wait for less than this share of their own work wouldn't be much quicker under less load. */
 const SHORT_WAIT = 0.05;
 
-export function findLoadLimit({ test: own, breaches }: Checkup): Limit {
+export function findLoadLimit({ test: own, breaches }: Checkup): LoadLimit {
   const { design } = own.trial;
   const most = mostLoad(design);
   let met = own.isMet ? own : undefined;
@@ -72,7 +72,12 @@ function hasLines({ trial, span }: LoadTest): boolean {
 }
 
 /** @param hasBreach whether it misses a goal about single requests, which no search for a load would notice */
-function buildRow(own: LoadTest, met: LoadTest | undefined, missed: LoadTest | undefined, hasBreach: boolean): Row {
+function buildRow(
+  own: LoadTest,
+  met: LoadTest | undefined,
+  missed: LoadTest | undefined,
+  hasBreach: boolean,
+): ReportRow {
   const test = met || findBottleneck(own) ? (missed ?? met!) : own;
   const { load, trial, levels } = test;
   const bottleneck = missed && findBottleneck(test);

@@ -30,7 +30,7 @@ const USUAL_CALLS = 8;
 const MANY_CALLS = 50;
 const MAX_CALLS = 2_000;
 
-export interface Level {
+export interface GoalLevel {
   readonly goal: ServiceLevel;
   /** The value is infinite for the age of a backlog that grows without end. */
   readonly value: number;
@@ -44,7 +44,7 @@ export interface LoadTest {
   readonly trial: Trial;
   /** The time span that was judged. */
   readonly span: Span;
-  readonly levels: readonly Level[];
+  readonly levels: readonly GoalLevel[];
   readonly isMet: boolean;
 }
 
@@ -155,7 +155,7 @@ export function awaitedParts(plan: Plan): readonly Part[] {
 }
 
 /** Errors always count: a design that refuses every request would meet any goal about latency. */
-export function judgeServiceLevels(trial: Trial, span: Span): readonly Level[] {
+export function judgeServiceLevels(trial: Trial, span: Span): readonly GoalLevel[] {
   const seconds = trial.everywhere(span);
   const stated = goalsOf(trial.design);
   const limitsErrors = stated.some((goal) => goal.kind === 'errors' && goal.request === undefined);
@@ -165,7 +165,7 @@ export function judgeServiceLevels(trial: Trial, span: Span): readonly Level[] {
 }
 
 /** Says what was measured for a goal, as in `p99 is 84 ms`. */
-export function tellLevel({ goal, value }: Level): string {
+export function tellLevel({ goal, value }: GoalLevel): string {
   if (goal.kind === 'latency')
     return `p${goal.percentile}${goal.request === undefined ? '' : ` of "${goal.request}"`} is ${duration(value)}`;
   const requests = goal.request === undefined ? 'requests' : `"${goal.request}" requests`;

@@ -23,7 +23,7 @@ import {
   testWhileBacklogGrows,
   trialAt,
   judgeServiceLevels,
-  type Level,
+  type GoalLevel,
   type LoadTest,
 } from './load.ts';
 import { isTooClose, settle } from './steady-state.ts';
@@ -137,14 +137,14 @@ function checkGoals({ test, breaches }: Checkup): readonly GoalResult[] {
   });
 }
 
-function tellRange({ goal, range }: Level): string {
+function tellRange({ goal, range }: GoalLevel): string {
   if (!range) return '';
   const [low, high] = range.map((value) => (goal.kind === 'errors' ? percent(value) : duration(value)));
   return ` Parts of the run gave ${low} to ${high}.`;
 }
 
 /** The second at which a run first shows a miss. A long run would take too long to open at its end. */
-function firstMiss({ trial, span: [since, until] }: LoadTest, { goal }: Level): number {
+function firstMiss({ trial, span: [since, until] }: LoadTest, { goal }: GoalLevel): number {
   const length = WINDOW / SECOND;
   for (let end = since + length; end < until; end += length)
     if (judgeServiceLevels(trial, [end - length, end]).some((level) => level.goal === goal && !level.isMet)) return end;

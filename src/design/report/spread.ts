@@ -9,18 +9,18 @@ import { meanOf, SATURATED, type Span, type Trial } from './trial.ts';
 import { about, callsTo, duration, rateAt } from './words.ts';
 
 /** Something that happened to a part. */
-export interface Link {
+export interface ChainLink {
   readonly part: Part;
   readonly text: string;
 }
 
-interface Surge extends Link {
+interface Surge extends ChainLink {
   readonly isFull: boolean;
   /** Whether the surge is mostly retries. */
   readonly isRetried: boolean;
 }
 
-interface Overload extends Link {
+interface Overload extends ChainLink {
   /** Whether the part's threads only wait for another part. */
   readonly isHeldUp: boolean;
 }
@@ -31,7 +31,7 @@ const WHILE = 3;
 const FULL = 0.9;
 
 /** How a failure spread, in the order of cause and effect. */
-export function traceSpread(incident: Incident): readonly Link[] {
+export function traceSpread(incident: Incident): readonly ChainLink[] {
   const { failure, start, repair, trial } = incident;
   const surge = findSurge(incident, [start, failure.lasts > 0 ? repair : trial.now]);
   const aftershock = failure.lasts > 0 ? findSurge(incident, [repair, trial.now]) : undefined;
@@ -63,7 +63,7 @@ export function findVanishedCalls({
   trial,
   start,
   repair,
-}: Pick<Incident, 'failure' | 'trial' | 'start' | 'repair'>): readonly Link[] {
+}: Pick<Incident, 'failure' | 'trial' | 'start' | 'repair'>): readonly ChainLink[] {
   const crashed = failure.blows.filter(({ what }) => what === 'crash');
   const callers = trial.plan.parts.filter(({ behavior }) => behavior !== 'store');
   return crashed.flatMap(({ part }) =>
@@ -77,7 +77,7 @@ export function findVanishedCalls({
   );
 }
 
-function findBlindSpots({ failure: { blows }, trial, failing, slow }: Incident): readonly Link[] {
+function findBlindSpots({ failure: { blows }, trial, failing, slow }: Incident): readonly ChainLink[] {
   const { part, what } = blows[0]!;
   const isFelt = failing.length + slow.length > 0 && awaitedParts(trial.plan).some(({ node }) => node === part.node);
   if (blows.length > 1 || what !== 'lose' || part.behavior === 'store' || part.settings.replicas > 0 || !isFelt)
@@ -90,7 +90,7 @@ function findBlindSpots({ failure: { blows }, trial, failing, slow }: Incident):
   ];
 }
 
-function findTimeouts({ failure, trial, usual, start, repair, failing, slow }: Incident): readonly Link[] {
+function findTimeouts({ failure, trial, usual, start, repair, failing, slow }: Incident): readonly ChainLink[] {
   // A failure without a duration, such as the loss of a broker, is over when its trouble is.
   const span: Span = [start, failure.lasts > 0 ? repair + 1 : trial.now];
   // Timeouts behind a queue can't explain what users feel.
@@ -172,7 +172,7 @@ function findOverloads({ failure, trial, usual, start, repair }: Incident): read
 }
 
 /** The boxes that were the only ones to hold the lost orders, and only in memory. */
-function findLosses({ failure: { blows }, trial: { plan }, breaches }: Incident): readonly Link[] {
+function findLosses({ failure: { blows }, trial: { plan }, breaches }: Incident): readonly ChainLink[] {
   if (!breaches.some(({ property }) => property === 'nothing-lost')) return [];
   return plan.parts.flatMap((part) => {
     const { box, behavior, settings, node } = part;
@@ -185,7 +185,7 @@ function findLosses({ failure: { blows }, trial: { plan }, breaches }: Incident)
   });
 }
 
-function findRedeliveries({ failure, trial, exact, usual, start, failing, breaches }: Incident): readonly Link[] {
+function findRedeliveries({ failure, trial, exact, usual, start, failing, breaches }: Incident): readonly ChainLink[] {
   const isChargedTwice = breaches.some(({ property }) => property === 'charged-once');
   if (failing.length > 0 && !isChargedTwice) return [];
   return trial.plan.parts.flatMap((part) => {
@@ -202,7 +202,7 @@ function findRedeliveries({ failure, trial, exact, usual, start, failing, breach
   });
 }
 
-function describeTakeovers({ trial, start }: Incident): readonly Link[] {
+function describeTakeovers({ trial, start }: Incident): readonly ChainLink[] {
   const { parts } = trial.plan;
   return trial.takeovers.flatMap(({ at, node, note }) => {
     const part = parts[note.note === 'avoiding' ? note.callee : node]!;

@@ -2,7 +2,15 @@
 import type { Part } from '../run/part.ts';
 import { findReachable } from '../run/plan.ts';
 import { capacityAt } from './capacity/capacity.ts';
-import { backlogGrowth, busyShare, judgeLoad, judgeServiceLevels, ownLoad, type Level, type LoadTest } from './load.ts';
+import {
+  backlogGrowth,
+  busyShare,
+  judgeLoad,
+  judgeServiceLevels,
+  ownLoad,
+  type GoalLevel,
+  type LoadTest,
+} from './load.ts';
 
 /** The utilization from which a queue takes longer to reach its usual length than a short run lasts. */
 const NEAR_SATURATION = 0.85;
@@ -30,7 +38,7 @@ export function settle(short: LoadTest): LoadTest {
 }
 
 /** Whether another run could as well end on the other side of the goal. Long waits are rare, so runs err on the low side. */
-export function isTooClose({ goal, range }: Level): boolean {
+export function isTooClose({ goal, range }: GoalLevel): boolean {
   if (!range) return false;
   const [low, high] = range;
   return low < goal.below && goal.below <= high + (high - low);
@@ -43,10 +51,10 @@ function withRanges(test: LoadTest): LoadTest {
   const batches = Array.from({ length: count }, (_, batch) =>
     judgeServiceLevels(test.trial, [startOf(batch), startOf(batch + 1)]),
   );
-  const levels = test.levels.map((level, index): Level => {
+  const levels = test.levels.map((level, index): GoalLevel => {
     const values = batches.map((batch) => batch[index]!.value);
     const [low, high] = [Math.min(...values), Math.max(...values)];
-    const unstable: Level = { ...level, range: [low, high] };
+    const unstable: GoalLevel = { ...level, range: [low, high] };
     const tolerance = Math.max(TOLERANCE.ofValue * level.value, TOLERANCE.ofGoal * level.goal.below);
     return high - low > tolerance || isTooClose(unstable) ? unstable : level;
   });
@@ -67,7 +75,7 @@ function failEndlessBacklogs(test: LoadTest, overloaded: ReadonlySet<string>): L
   const stuck = plan.requests.filter((_, kind) =>
     queues.some((queue) => queue.routes[kind]!.length > 0 && fallsBehind(queue, kind)),
   );
-  const levels = test.levels.map((level): Level => {
+  const levels = test.levels.map((level): GoalLevel => {
     const { kind, request } = level.goal;
     const isEndless = kind === 'done' && stuck.some(({ name }) => name === (request ?? name));
     return isEndless && level.isMet ? { ...level, value: Infinity, isMet: false } : level;

@@ -2,7 +2,7 @@
 import { KINDS } from '../run/kinds.ts';
 import type { Part } from '../run/part.ts';
 import type { Plan } from '../run/plan.ts';
-import type { Hop } from '../run/routes.ts';
+import type { RouteHop } from '../run/routes.ts';
 import { groupBy } from '../../shared/util/group-by.ts';
 
 /** A pair costs little, and each of the two deserves its row. */
@@ -43,7 +43,7 @@ function callsOf({ node, box, routes, callees }: Part) {
     steps.flatMap(({ options, standbys, only, ...step }, index) => {
       // A request takes one route of a fork, so their order means nothing.
       const order = only && KINDS[box.kind].chooses ? 'any' : index;
-      const callOf = ({ to, ...hop }: Hop, at: number) => {
+      const callOf = ({ to, ...hop }: RouteHop, at: number) => {
         const isStandby = at >= options.length;
         const manner = [kind, order, only?.share, options.length, isStandby, step, hop, callees.get(to)];
         return { from: node, to, manner };

@@ -5,13 +5,13 @@ import { planOf } from '../run/plan.ts';
 import { listed } from '../../shared/util/text.ts';
 import { applyAutoscaling, countsFor } from './capacity/sizing.ts';
 import { about, firstOf, requestRate, withPlainLabels } from './words.ts';
-import type { Breaks, Progress, Row } from './answers.ts';
-import { Budget } from './budget.ts';
-import { findClaim, confirmRow, dependsOnScale, type Claim } from './confirmation.ts';
+import type { Breaks, Progress, ReportRow } from './answers.ts';
+import { ReportBudget } from './budget.ts';
+import { findClaim, confirmRow, dependsOnScale, type EstimateClaim } from './confirmation.ts';
 import { compareEffects, assessEffect, type Effect } from './effect.ts';
 import { byImportance, listFailures, usedParts, type Failure } from './failures.ts';
 import { findFirstLimit } from './first-limit.ts';
-import { measureBaseline, EXACT_LOAD, runIncident, type Baseline, type Incident } from './incident.ts';
+import { measureBaseline, EXACT_LOAD, runIncident, type UsualMetrics, type Incident } from './incident.ts';
 import { ownLoad, PACE, tellScale } from './load.ts';
 import { checkUp, type Checkup } from './overview.ts';
 import { traceSpread } from './spread.ts';
@@ -22,7 +22,7 @@ import { findTwins } from './twins.ts';
 export interface FailureOutcome {
   readonly failure: Failure;
   readonly effect: Effect;
-  readonly row: Row;
+  readonly row: ReportRow;
 }
 
 /** The share of its limit at which an overloaded design is made to fail. */
@@ -34,7 +34,11 @@ type OnProgress = (progress: Progress) => void;
  * Finds the rows with scaled runs, and checks those that the scale may distort against a short exact run.
  * @throws UserError that says why the design can't run
  */
-export function whatBreaks(drawn: Design, onProgress: OnProgress = () => undefined, budget = new Budget()): Breaks {
+export function whatBreaks(
+  drawn: Design,
+  onProgress: OnProgress = () => undefined,
+  budget = new ReportBudget(),
+): Breaks {
   const design = applyAutoscaling(withPlainLabels(drawn));
   const plan = planOf(design);
   const used = usedParts(plan);
@@ -47,7 +51,7 @@ export function whatBreaks(drawn: Design, onProgress: OnProgress = () => undefin
   const limit = findFirstLimit(checkup);
   const usual = measureBaseline(design, bearableLoad(checkup, limit.load));
 
-  const outcomes: (FailureOutcome & { readonly claim: Claim | undefined })[] = [];
+  const outcomes: (FailureOutcome & { readonly claim: EstimateClaim | undefined })[] = [];
   for (const failure of byImportance(failures, plan)) {
     if (!budget.allowsEstimate) break;
     announce(failure.cause);
@@ -95,7 +99,7 @@ function tellTwins(twins: readonly Part[]): string {
   return `The failures of ${first} also stand for those of ${listed(firstOf(others))}, which differ only in name.`;
 }
 
-function tellConfirmed(rows: readonly Row[], { load }: Baseline): readonly string[] {
+function tellConfirmed(rows: readonly ReportRow[], { load }: UsualMetrics): readonly string[] {
   const runs = load > PACE.exact ? 'Finer runs' : 'Exact runs';
   const unless = rows.some(({ check }) => check) ? ', unless its row says otherwise' : '';
   return rows.some(({ confirmation }) => confirmation)
@@ -123,7 +127,7 @@ export function bearableLoad({ test }: Checkup, limit: number): number {
   return isCarried || limit === 0 ? test.load : Number((SAFE_SHARE * limit).toPrecision(2));
 }
 
-export function runFailure(checkup: Checkup, usual: Baseline, failure: Failure): FailureOutcome {
+export function runFailure(checkup: Checkup, usual: UsualMetrics, failure: Failure): FailureOutcome {
   return tellIncident(checkup, runIncident(usual, failure));
 }
 
@@ -133,7 +137,7 @@ export function tellIncident(checkup: Checkup, whole: Incident): FailureOutcome 
   const incident = { ...whole, breaches: whole.breaches.filter(({ property }) => !checkup.breaches.has(property)) };
   const effect = assessEffect(incident);
   const links = effect.harm === 'none' ? [] : traceSpread(incident);
-  const row: Row = {
+  const row: ReportRow = {
     cause: failure.cause,
     spread: links.map(({ text }) => text).join(' → '),
     links: links.map(({ part, text }) => ({ id: part.box.id, text })),
@@ -145,7 +149,7 @@ export function tellIncident(checkup: Checkup, whole: Incident): FailureOutcome 
   return { failure, effect, row };
 }
 
-export function notesOn({ test }: Checkup, { load, trial }: Baseline): readonly string[] {
+export function notesOn({ test }: Checkup, { load, trial }: UsualMetrics): readonly string[] {
   const why = load < test.load ? `, because it can't carry ${requestRate(test.load)}` : '';
   const notes = [`Each failure is one run at ${requestRate(load)}${why}.${tellScale(trial)}`];
   if (trial.scale > 1 && requestGoalsOf(trial.design).length > 0) {

@@ -3,7 +3,7 @@ import { KINDS } from './kinds.ts';
 import type { Part } from './part.ts';
 import { SETTINGS } from './settings.ts';
 
-export type Command =
+export type DesignCommand =
   /** A multiple of the design's own load, or of its own times. 1 is back to normal. */
   | { readonly verb: 'load' | 'slow'; readonly factor: number }
   /** A store loses the primaries of that many partitions. */
@@ -30,12 +30,12 @@ export function commandsOf({ behavior, box, settings }: Part): readonly string[]
 }
 
 /** Parses a command. Returns undefined if the box doesn't take this command. */
-export function readCommand(part: Part, text: string): Command | undefined {
+export function readCommand(part: Part, text: string): DesignCommand | undefined {
   const command = parseCommand(text);
   return commandsOf(part).some((example) => parseCommand(example)?.verb === command?.verb) ? command : undefined;
 }
 
-export function parseCommand(text: string): Command | undefined {
+export function parseCommand(text: string): DesignCommand | undefined {
   const words = text.trim().toLowerCase().replaceAll(/\s+/g, ' ');
   if (words === 'bring back' || words === 'empty' || words === 'fail over') return { verb: words };
   const [, verb, digits] = /^(\w+) (\d+(?:\.\d+)?) ?[x×]?$/.exec(words) ?? [];

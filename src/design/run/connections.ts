@@ -1,5 +1,5 @@
 /** Where the connections end that users hold open. */
-import type { Clients, Part } from './part.ts';
+import type { ConnectedUsers, Part } from './part.ts';
 
 /**
  * Counts the connected clients of each node. Connections pass through proxies to the first servers, and among those to
@@ -7,8 +7,8 @@ import type { Clients, Part } from './part.ts';
  */
 export function distributeClients(
   parts: readonly Pick<Part, 'node' | 'box' | 'settings' | 'callees'>[],
-): readonly Clients[] {
-  const held = parts.map((): Clients => ({ count: 0, backoff: 0 }));
+): readonly ConnectedUsers[] {
+  const held = parts.map((): ConnectedUsers => ({ count: 0, backoff: 0 }));
   for (const crowd of parts.filter(({ settings }) => settings.connections > 0)) {
     const reached = new Set([crowd]);
     for (const { settings, callees } of reached)

@@ -26,11 +26,11 @@ import { completeSettings } from './implied.ts';
 import { SERVICES, type ServiceName } from './services.ts';
 import { SETTINGS, type CallSettings, type SettingName, type Settings } from './settings.ts';
 
-export type Behavior = 'users' | 'server' | 'cache' | 'store' | 'queue';
+export type BoxBehavior = 'users' | 'server' | 'cache' | 'store' | 'queue';
 
 export interface ComponentKind {
   readonly title: string;
-  readonly behavior: Behavior;
+  readonly behavior: BoxBehavior;
   /** Whether it passes a request to one of its arrows instead of to all of them. */
   readonly chooses: boolean;
   /** Whether a provider runs it across zones, so that it has no single server or zone to lose. */

@@ -4,7 +4,7 @@ import type { NodeId } from '../../engine/sim/process.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 
 /** What a user asked for. It stays the same through all calls, retries and deliveries. */
-export interface Request {
+export interface UserRequest {
   readonly id: number;
   /** An index into `Plan.requests`. */
   readonly kind: number;
@@ -22,11 +22,11 @@ export const NO_DATA = -1;
 /** A `lookup` asks a cache for a key, and a `put` gives it one. A `call` is anything else. */
 export type Purpose = 'call' | 'lookup' | 'put';
 
-export interface Call {
+export interface CallMessage {
   readonly type: 'call';
   /** The id is unique among the calls of its sender. */
   readonly id: number;
-  readonly request: Request;
+  readonly request: UserRequest;
   readonly purpose: Purpose;
   /** The number of the attempt, starting at 1. */
   readonly attempt: number;
@@ -42,11 +42,11 @@ export interface Call {
 /** Whether a request has succeeded. After `no`, nothing has happened. After `unknown`, something may have. */
 export type ReplyStatus = 'yes' | 'no' | 'unknown';
 
-export interface Reply {
+export interface CallReply {
   readonly type: 'reply';
   /** The id of the call. */
   readonly id: number;
-  readonly request: Request;
+  readonly request: UserRequest;
   readonly outcome: ReplyStatus;
   /** What a read has found. A lookup that misses has `NO_DATA`. */
   readonly version: number;
@@ -55,28 +55,28 @@ export interface Reply {
 }
 
 /** A caller checks on a callee that has gone silent. */
-export interface Probe {
+export interface ProbeMessage {
   readonly type: 'ping' | 'pong';
 }
 
-export type DesignMessage = Call | Reply | Probe;
+export type DesignMessage = CallMessage | CallReply | ProbeMessage;
 
-export type Refusal = 'queue full' | 'rate limit' | 'abandoned' | 'not connected' | 'too large';
+export type RefusalReason = 'queue full' | 'rate limit' | 'abandoned' | 'not connected' | 'too large';
 
 export type DesignNote =
   // These notes are about one request.
-  | { readonly note: 'accepted' | 'stored' | 'charged' | 'deduplicated'; readonly request: Request }
-  | { readonly note: 'published' | 'dead-lettered' | 'merged'; readonly request: Request }
-  | { readonly note: 'stale-read'; readonly request: Request; readonly written: Request }
-  | { readonly note: 'refused'; readonly request: Request; readonly reason: Refusal }
-  | { readonly note: 'timed-out' | 'retrying' | 'redelivered'; readonly request: Request; readonly callee: NodeId }
+  | { readonly note: 'accepted' | 'stored' | 'charged' | 'deduplicated'; readonly request: UserRequest }
+  | { readonly note: 'published' | 'dead-lettered' | 'merged'; readonly request: UserRequest }
+  | { readonly note: 'stale-read'; readonly request: UserRequest; readonly written: UserRequest }
+  | { readonly note: 'refused'; readonly request: UserRequest; readonly reason: RefusalReason }
+  | { readonly note: 'timed-out' | 'retrying' | 'redelivered'; readonly request: UserRequest; readonly callee: NodeId }
   // These notes are about a box. It is saturated while its workers can't keep up.
   | { readonly note: 'saturated'; readonly queue: number }
   | { readonly note: 'caught-up' | 'emptied' }
   | { readonly note: 'lost-servers' | 'scaling-out' | 'scaled-out' | 'scaled-in'; readonly servers: number }
   | { readonly note: 'disconnected'; readonly clients: number }
   | { readonly note: 'reconnected' }
-  | { readonly note: 'failed-over'; readonly lost: readonly Request[] }
+  | { readonly note: 'failed-over'; readonly lost: readonly UserRequest[] }
   // These notes are about an arrow.
   | { readonly note: 'avoiding' | 'answers-again' | 'budget-spent'; readonly callee: NodeId }
   | (BreakerNote & { readonly callee: NodeId });

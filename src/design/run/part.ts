@@ -1,6 +1,6 @@
 import type { NodeId } from '../../engine/sim/process.ts';
 import type { Box } from './design.ts';
-import type { Behavior } from './kinds.ts';
+import type { BoxBehavior } from './kinds.ts';
 import type { RouteStep } from './routes.ts';
 import type { CallSettings, Settings } from './settings.ts';
 
@@ -8,7 +8,7 @@ import type { CallSettings, Settings } from './settings.ts';
 export interface Part {
   readonly node: NodeId;
   readonly box: Box;
-  readonly behavior: Behavior;
+  readonly behavior: BoxBehavior;
   readonly settings: Settings;
   /** The calls that the box makes, by kind of request. A cache makes them on a miss, and a queue to its consumers. */
   readonly routes: readonly (readonly RouteStep[])[];
@@ -21,7 +21,7 @@ export interface Part {
   /** The payload of each kind of request if it is more than the box accepts, or else 0. */
   readonly oversized: readonly number[];
   /** The users who hold a connection to it. */
-  readonly clients: Clients;
+  readonly clients: ConnectedUsers;
   /** How the box calls each of the nodes on its routes. */
   readonly callees: ReadonlyMap<NodeId, CallSettings>;
   /** The boxes that this box sends its writes to as their primary. */
@@ -40,7 +40,7 @@ export interface Inflow {
 }
 
 /** The users who hold a connection to a box. */
-export interface Clients {
+export interface ConnectedUsers {
   readonly count: number;
   /** The mean time that clients wait before they reconnect. With 0, they reconnect at once. */
   readonly backoff: number;

@@ -5,7 +5,7 @@ import type { NodeId } from '../../engine/sim/process.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import { distributeClients } from './connections.ts';
 import { requestsOf, type Design, type RequestKind } from './design.ts';
-import { callSettingsOf, KINDS, settingsOf, type Behavior } from './kinds.ts';
+import { callSettingsOf, KINDS, settingsOf, type BoxBehavior } from './kinds.ts';
 import { lockTimeOf } from './latency.ts';
 import type { Inflow, Part } from './part.ts';
 import { propagateBytes, findOversizedPayloads } from './payloads.ts';
@@ -165,7 +165,7 @@ function findChargingNode({ boxes }: Design, routes: Routes): NodeId | undefined
   const reached = [...routes.keys()];
   const outside = reached.filter((node) => boxes[node]!.kind === 'outside-service');
   const takesPayments = (node: NodeId): boolean => PAYMENTS.test(`${boxes[node]!.id} ${boxes[node]!.label}`);
-  const behaves = (behavior: Behavior) => (node: NodeId) => KINDS[boxes[node]!.kind].behavior === behavior;
+  const behaves = (behavior: BoxBehavior) => (node: NodeId) => KINDS[boxes[node]!.kind].behavior === behavior;
   return (
     outside.find(takesPayments) ?? outside[0] ?? reached.find(behaves('store')) ?? reached.findLast(behaves('server'))
   );

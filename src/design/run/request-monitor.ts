@@ -7,14 +7,14 @@ import { SECOND, type Micros } from '../../engine/sim/time.ts';
 import { Component } from './components/component.ts';
 import { messagesOn } from './components/queue.ts';
 import type { Goal } from './design.ts';
-import type { DesignMessage, DesignNote, Request } from './messages.ts';
+import type { DesignMessage, DesignNote, UserRequest } from './messages.ts';
 import type { Plan } from './plan.ts';
 import { isTaken } from './routes.ts';
 
 const SIGHTED = ['accepted', 'stored', 'charged', 'published', 'dead-lettered', 'merged'] as const;
 
 interface Sighting {
-  readonly request: Request;
+  readonly request: UserRequest;
   readonly note: (typeof SIGHTED)[number];
   readonly step: number;
   readonly node: NodeId;
@@ -32,9 +32,9 @@ export class RequestMonitor extends Stateful implements Monitor<DesignMessage> {
     /** The sightings of each write, by its id. */
     sightings: new Map<number, readonly Sighting[]>(),
     /** Accepted writes that haven't been seen to arrive everywhere. */
-    underWay: new Map<number, Request>(),
+    underWay: new Map<number, UserRequest>(),
     /** Stored writes whose messages haven't been seen to arrive. */
-    unpublished: new Map<number, Request>(),
+    unpublished: new Map<number, UserRequest>(),
     /** For each primary that callers have turned away from, the replica that they use instead. */
     successors: new Map<NodeId, NodeId>(),
     /** Stores that are down and have lost their disks. One that restarts is taken to catch up from the others. */
@@ -121,7 +121,7 @@ export class RequestMonitor extends Stateful implements Monitor<DesignMessage> {
   }
 
   /** A store no longer has a write. */
-  private forget(request: Request, store: NodeId): void {
+  private forget(request: UserRequest, store: NodeId): void {
     const { sightings, underWay } = this.state;
     const left = (sightings.get(request.id) ?? []).filter(({ note, node }) => note !== 'stored' || node !== store);
     sightings.set(request.id, left);
@@ -159,7 +159,7 @@ export class RequestMonitor extends Stateful implements Monitor<DesignMessage> {
    * A dual write: whoever stored the write also had to publish it, and hasn't. A message that leaves from the store
    * itself, as with an outbox, can always be sent again.
    */
-  private missedQueue(request: Request): { readonly store: NodeId; readonly queue: NodeId } | undefined {
+  private missedQueue(request: UserRequest): { readonly store: NodeId; readonly queue: NodeId } | undefined {
     const seen = this.state.sightings.get(request.id)!;
     const lacks = (node: NodeId): boolean =>
       this.plan.parts[node]!.behavior === 'queue' &&
@@ -177,7 +177,7 @@ export class RequestMonitor extends Stateful implements Monitor<DesignMessage> {
   }
 
   /** The first place on the way from this node that should have the write and doesn't. */
-  private missingFrom(node: NodeId, request: Request, seen: readonly Sighting[]): NodeId | undefined {
+  private missingFrom(node: NodeId, request: UserRequest, seen: readonly Sighting[]): NodeId | undefined {
     const { routes, charges } = this.plan.parts[node]!;
     const has = (note: Sighting['note']): boolean => seen.some((each) => each.note === note && each.node === node);
     // What a store passes on can be rebuilt from it.
@@ -206,7 +206,7 @@ export class RequestMonitor extends Stateful implements Monitor<DesignMessage> {
     return new Set([...sent, ...kept].map(({ id }) => id));
   }
 
-  private evidenceOf(request: Request): readonly Evidence[] {
+  private evidenceOf(request: UserRequest): readonly Evidence[] {
     const name = this.nameOf(request);
     return (this.state.sightings.get(request.id) ?? []).map(({ note, step, node }) => {
       const texts = {
@@ -229,7 +229,7 @@ export class RequestMonitor extends Stateful implements Monitor<DesignMessage> {
     return this.plan.parts[node]!.behavior === 'store';
   }
 
-  private nameOf({ id, kind }: Request): string {
+  private nameOf({ id, kind }: UserRequest): string {
     return `request ${id} ("${this.plan.requests[kind]!.name}")`;
   }
 

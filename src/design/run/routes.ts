@@ -3,10 +3,10 @@ import { groupBy } from '../../shared/util/group-by.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { Arrow, Box, Design, RequestKind } from './design.ts';
-import { callSettingsOf, KINDS, settingsOf, type Behavior } from './kinds.ts';
-import type { Purpose, Request } from './messages.ts';
+import { callSettingsOf, KINDS, settingsOf, type BoxBehavior } from './kinds.ts';
+import type { Purpose, UserRequest } from './messages.ts';
 
-export interface Hop {
+export interface RouteHop {
   readonly to: NodeId;
   readonly waits: boolean;
   /** Whether the hop leads back to a box that the request has passed. That box calls nobody, so cycles end. */
@@ -23,9 +23,9 @@ export interface Hop {
 export interface RouteStep {
   readonly purpose: Purpose;
   /** The call goes to one of these. */
-  readonly options: readonly Hop[];
+  readonly options: readonly RouteHop[];
   /** Who takes the call once no option answers any more: the other copies of a store. */
-  readonly standbys: readonly Hop[];
+  readonly standbys: readonly RouteHop[];
   /** Whether the step is skipped once a cache has had the key. */
   readonly onMiss: boolean;
   /** Whether the request goes on if the call fails. */
@@ -43,7 +43,7 @@ interface Lots {
 }
 
 /** The lot follows from the request's id, so a retry takes the same way, and a monitor can tell which way that is. */
-export function isTaken({ only }: RouteStep, node: NodeId, { id, key }: Request): boolean {
+export function isTaken({ only }: RouteStep, node: NodeId, { id, key }: UserRequest): boolean {
   if (!only) return true;
   const mixed = Math.imul((only.isByKey ? key : id) + Math.imul(node, 0x9e3779b1), 0x85ebca6b);
   const lot = (Math.imul(mixed ^ (mixed >>> 15), 0xc2b2ae35) >>> 0) / 0x1_0000_0000;
@@ -71,7 +71,7 @@ export function replicasOf({ boxes, arrows }: Design, { id, kind }: Box): readon
 }
 
 /** A write is stored before anybody else hears of it. */
-const ORDER: readonly Behavior[] = ['store', 'server', 'cache', 'queue', 'users'];
+const ORDER: readonly BoxBehavior[] = ['store', 'server', 'cache', 'queue', 'users'];
 
 class Router {
   readonly routes = new Map<NodeId, readonly RouteStep[]>();
@@ -325,7 +325,7 @@ class Router {
     };
   }
 
-  private hop(arrow: Arrow, share: number): Hop {
+  private hop(arrow: Arrow, share: number): RouteHop {
     const { from, to } = arrow;
     const waits = this.waitsOn(arrow);
     const isBehind = !waits && this.replicasOf(from).includes(to);
@@ -368,7 +368,7 @@ class Router {
     return this.passed.has(to) || this.behavior(to) === 'users';
   }
 
-  private behavior(id: string): Behavior {
+  private behavior(id: string): BoxBehavior {
     return KINDS[this.box(id).kind].behavior;
   }
 

@@ -121,11 +121,11 @@ export interface Settings extends CallSettings {
 export type SettingName = keyof Settings;
 
 /** Durations are in microseconds, bandwidths in bytes a second, and shares between 0 and 1. A number may be `Infinity` if `most` is. */
-export type Unit = 'count' | 'rate' | 'duration' | 'share' | 'bytes' | 'bandwidth' | 'switch';
+export type SettingUnit = 'count' | 'rate' | 'duration' | 'share' | 'bytes' | 'bandwidth' | 'switch';
 
 export interface Setting {
   readonly label: string;
-  readonly unit: Unit;
+  readonly unit: SettingUnit;
   /** What a box has if its kind doesn't use the setting. */
   readonly neutral: number | boolean;
   readonly least: number;

@@ -16,7 +16,7 @@ export type Policy = (typeof POLICIES)[number];
 /** With this many tokens per server, their shares of the ring are nearly equal. */
 const TOKENS = 100;
 
-export interface Choice {
+export interface BalancingInput {
   /** The servers to choose from, in ascending order. There is at least one. */
   readonly servers: readonly NodeId[];
   /** The server that got the last request. */
@@ -29,7 +29,7 @@ export interface Choice {
   loadOf(server: NodeId): number;
 }
 
-export function choose(policy: Policy, { servers, last, key, ring, random, loadOf }: Choice): NodeId {
+export function choose(policy: Policy, { servers, last, key, ring, random, loadOf }: BalancingInput): NodeId {
   switch (policy) {
     case 'round robin':
       return orderRoundRobin(servers, last)[0]!;

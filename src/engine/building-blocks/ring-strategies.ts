@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../sim/process.ts';
 import { Random } from '../sim/random.ts';
-import { CIRCLE, findSuccessorIndex, findOwners, type Ring, type Token } from './ring.ts';
+import { CIRCLE, findSuccessorIndex, findOwners, type Ring, type RingToken } from './ring.ts';
 
 export interface PlacementOptions {
   /** How many nodes have a copy of each key. */
@@ -17,39 +17,39 @@ export interface PlacementOptions {
   readonly seed: number;
 }
 
-export interface Strategy {
+export interface RingStrategy {
   readonly title: string;
   /**
    * @param members in ascending order
    * @param before the previous tokens; none at first
    * @returns the tokens in order of position
    */
-  place(members: readonly NodeId[], before: readonly Token[], options: PlacementOptions): readonly Token[];
-  ringOf(tokens: readonly Token[], options: PlacementOptions): Ring;
+  place(members: readonly NodeId[], before: readonly RingToken[], options: PlacementOptions): readonly RingToken[];
+  ringOf(tokens: readonly RingToken[], options: PlacementOptions): Ring;
 }
 
 /** A node's tokens depend only on the node, so all others keep theirs when one joins or leaves. */
 function randomTokens(
   members: readonly NodeId[],
-  _before: readonly Token[],
+  _before: readonly RingToken[],
   { tokens, seed }: PlacementOptions,
-): readonly Token[] {
-  const tokensOf = (node: NodeId): Token[] => {
+): readonly RingToken[] {
+  const tokensOf = (node: NodeId): RingToken[] => {
     const random = Random.fromSeed(seed).split(`tokens ${node}`);
     return Array.from({ length: tokens }, () => ({ at: random.uint32(), node }));
   };
   return members.flatMap(tokensOf).sort((one, other) => one.at - other.at);
 }
 
-function arcOfEachToken(tokens: readonly Token[], { replicas }: PlacementOptions): Ring {
+function arcOfEachToken(tokens: readonly RingToken[], { replicas }: PlacementOptions): Ring {
   return tokens.map(({ at }, index) => ({ to: at, owners: findOwners(tokens, index, replicas) }));
 }
 
 const endOf = (partition: number, partitions: number): number => ((partition + 1) * CIRCLE) / partitions;
 
-export const RANDOM_TOKENS: Strategy = { title: 'random tokens', place: randomTokens, ringOf: arcOfEachToken };
+export const RANDOM_TOKENS: RingStrategy = { title: 'random tokens', place: randomTokens, ringOf: arcOfEachToken };
 
-export const EQUAL_PARTITIONS: Strategy = {
+export const EQUAL_PARTITIONS: RingStrategy = {
   title: 'random tokens, equal partitions',
   place: randomTokens,
   ringOf: (tokens, { partitions, replicas }) =>
@@ -66,7 +66,7 @@ export const EQUAL_PARTITIONS: Strategy = {
     }),
 };
 
-export const EQUAL_SHARES: Strategy = {
+export const EQUAL_SHARES: RingStrategy = {
   title: 'equal number of partitions',
   place(members, before, { partitions, seed }) {
     const random = Random.fromSeed(seed).split(`partitions of ${members.join()}`);
@@ -94,7 +94,7 @@ export const EQUAL_SHARES: Strategy = {
   ringOf: arcOfEachToken,
 };
 
-export const MODULO: Strategy = {
+export const MODULO: RingStrategy = {
   title: 'hash modulo number of nodes',
   place: (members, _before, { partitions }) =>
     Array.from({ length: partitions }, (_, partition) => ({

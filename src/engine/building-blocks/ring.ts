@@ -8,7 +8,7 @@ import { Random } from '../sim/random.ts';
 
 export const CIRCLE = 4_294_967_296;
 
-export interface Token {
+export interface RingToken {
   readonly at: number;
   readonly node: NodeId;
 }
@@ -33,7 +33,7 @@ const POSITIONS: readonly number[] = Array.from({ length: KEYS }, () => hashes.u
  * The first different nodes that a walk along the ring meets.
  * @param first the index of the token at which the walk starts
  */
-export function findOwners(tokens: readonly Token[], first: number, replicas: number): readonly NodeId[] {
+export function findOwners(tokens: readonly RingToken[], first: number, replicas: number): readonly NodeId[] {
   const owners: NodeId[] = [];
   for (let step = 0; step < tokens.length && owners.length < replicas; step++) {
     const { node } = tokens[(first + step) % tokens.length]!;

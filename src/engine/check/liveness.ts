@@ -8,7 +8,7 @@ import { formatDuration, type Micros } from '../sim/time.ts';
 import type { Monitor, Property, Violation } from './monitor.ts';
 
 /** Something that a system must eventually achieve. */
-export interface Goal<Message> {
+export interface LivenessGoal<Message> {
   readonly property: Property;
   /** Called when faults have stopped. @returns the goal's memory of that moment, which must not change */
   begin(simulator: Simulator<Message>): unknown;
@@ -31,12 +31,12 @@ interface ProgressState {
 }
 
 /** Watches a run for a goal. The first step after the deadline violates the goal if it hasn't been reached. */
-export class Progress<Message> extends Stateful implements Monitor<Message> {
+export class LivenessMonitor<Message> extends Stateful implements Monitor<Message> {
   state: ProgressState = { phase: { kind: 'waiting' }, reachedAfter: undefined };
-  private readonly goal: Goal<Message>;
+  private readonly goal: LivenessGoal<Message>;
   private readonly deadline: Deadline;
 
-  constructor(goal: Goal<Message>, deadline: Deadline) {
+  constructor(goal: LivenessGoal<Message>, deadline: Deadline) {
     super();
     this.goal = goal;
     this.deadline = deadline;

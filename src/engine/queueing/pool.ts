@@ -5,7 +5,7 @@
  * of slots, and each rests after use for as long as the other 99 requests would have needed. Requests take their real
  * time, and the pool is full at the same load as the real one.
  */
-import { Stateful, type Parts } from '../sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../sim/stateful.ts';
 import { MILLISECOND, type Micros } from '../sim/time.ts';
 import { Gauge } from './gauge.ts';
 import { FifoQueue } from './fifo-queue.ts';
@@ -57,7 +57,7 @@ export class Pool<Item> extends Stateful {
     this.resize(size);
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { waiting: this.waiting, inUse: this.inUse };
   }
 

@@ -6,18 +6,18 @@ import type { Envelope, EventId } from '../sim/trace.ts';
 import { describeSet } from './describe.ts';
 import { resolveNodes } from './expressions.ts';
 import type { MessagePattern, NodeSet, SceneAction } from './scene.ts';
-import type { SceneState, Scope } from './state.ts';
+import type { SceneState, NamedNodes } from './state.ts';
 
 /**
  * The state on which an action of a scene works.
  * @param inFlight all messages in flight, in the order in which they were sent
  */
-export interface Circumstances<Message> extends SceneState<Message> {
+export interface ActionContext<Message> extends SceneState<Message> {
   inFlight(): readonly Envelope<Message>[];
 }
 
 /** Resolves the nodes and messages that a scene refers to. */
-export interface Meaning {
+export interface NameResolver {
   nodes(set: NodeSet): readonly NodeId[];
   messages(pattern: MessagePattern): readonly EventId[];
 }
@@ -28,8 +28,8 @@ export interface Meaning {
  */
 export function resolveActions<Message>(
   action: SceneAction,
-  circumstances: Circumstances<Message>,
-  scope: Scope,
+  circumstances: ActionContext<Message>,
+  scope: NamedNodes,
 ): readonly Action[] {
   const actions = expandAction(
     action.kind === 'command' ? { ...action, command: withNames(action.command, circumstances, scope) } : action,
@@ -47,7 +47,7 @@ export function resolveActions<Message>(
 }
 
 /** Expands a scene's action into one action for each node, link or message that it refers to. */
-export function expandAction(action: SceneAction, meaning: Meaning): readonly Action[] {
+export function expandAction(action: SceneAction, meaning: NameResolver): readonly Action[] {
   const each = (set: NodeSet, make: (node: NodeId) => Action) => meaning.nodes(set).map(make);
   const links = (from: NodeSet, to: NodeSet, make: (from: NodeId, to: NodeId) => Action) =>
     meaning.nodes(from).flatMap((source) => meaning.nodes(to).map((target) => make(source, target)));
@@ -88,7 +88,7 @@ export function expandAction(action: SceneAction, meaning: Meaning): readonly Ac
 export const IN_BRACES = /\{([^{}]+)\}/g;
 
 /** Resolves the names in braces within a command. Braces that contain no name belong to the command itself. */
-function withNames<Message>(command: string, state: SceneState<Message>, scope: Scope): string {
+function withNames<Message>(command: string, state: SceneState<Message>, scope: NamedNodes): string {
   return command.replace(IN_BRACES, (found, name: string) => {
     const group = state.groups.get(name);
     const meant = scope.get(name) ?? (group && resolveNodes(group, state, scope));
@@ -98,8 +98,8 @@ function withNames<Message>(command: string, state: SceneState<Message>, scope: 
 
 function findMessages<Message>(
   { type, from, to, which, sentBy }: MessagePattern,
-  circumstances: Circumstances<Message>,
-  scope: Scope,
+  circumstances: ActionContext<Message>,
+  scope: NamedNodes,
 ): readonly number[] {
   const senders = from && resolveNodes(from, circumstances, scope);
   const receivers = to && resolveNodes(to, circumstances, scope);

@@ -2,10 +2,10 @@
 import { describeTerm } from './describe.ts';
 import { isTrueOf, resolveNodes, evaluateTerm } from './expressions.ts';
 import { ask, nameOf, type Moment } from './moment.ts';
-import type { Condition, Predicate, Term, Value } from './scene.ts';
+import type { Condition, Predicate, Term, SceneValue } from './scene.ts';
 import type { Node } from '../sim/node.ts';
 import type { TraceEvent } from '../sim/trace.ts';
-import type { SceneState, Scope } from './state.ts';
+import type { SceneState, NamedNodes } from './state.ts';
 
 /** If there are more nodes than this, only their number is given. */
 const MAX_NODES = 7;
@@ -13,7 +13,11 @@ const MAX_NODES = 7;
 const MAX_VALUES = 5;
 
 /** Lists facts such as `term of n1 is 3`; none if the condition itself says everything. */
-export function actualValues<Message>(condition: Condition, moment: Moment<Message>, scope: Scope): readonly string[] {
+export function actualValues<Message>(
+  condition: Condition,
+  moment: Moment<Message>,
+  scope: NamedNodes,
+): readonly string[] {
   switch (condition.kind) {
     case 'all':
     case 'any':
@@ -71,7 +75,7 @@ function valuesOnNodes<Message>(
   nodes: readonly Node<Message>[],
   are: Predicate,
   state: SceneState<Message>,
-  scope: Scope,
+  scope: NamedNodes,
 ): readonly string[] {
   if (nodes.length === 0) return [];
   const areFew = nodes.length <= MAX_NODES;
@@ -95,7 +99,7 @@ function fieldsOf(predicate: Predicate): readonly string[] {
   return predicate.kind === 'not' ? fieldsOf(predicate.of) : predicate.of.flatMap(fieldsOf);
 }
 
-function valuesIn<Message>(term: Term, state: SceneState<Message>, scope: Scope): readonly string[] {
+function valuesIn<Message>(term: Term, state: SceneState<Message>, scope: NamedNodes): readonly string[] {
   if (term.kind === 'literal' || term.kind === 'duration') return [];
   if (term.kind === 'arithmetic') return [term.left, term.right].flatMap((part) => valuesIn(part, state, scope));
   const value = evaluateTerm(term, state, scope);
@@ -103,6 +107,6 @@ function valuesIn<Message>(term: Term, state: SceneState<Message>, scope: Scope)
   return [`${describeTerm(term)} is ${isTime && typeof value === 'number' ? `${value / 1000} ms` : show(value)}`];
 }
 
-function show(value: Value | undefined): string {
+function show(value: SceneValue | undefined): string {
   return value === undefined ? 'not there' : String(value);
 }

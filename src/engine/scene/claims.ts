@@ -1,13 +1,13 @@
 /** Watches the claims of a scene from its beginning to its end. */
 import type { Micros } from '../sim/time.ts';
-import type { Answer } from './moment.ts';
+import type { ConditionResult } from './moment.ts';
 import { RisingEdge } from './rising-edge.ts';
 import type { Claim, Condition } from './scene.ts';
 
 const STATUSES = ['up', 'paused', 'crashed'];
 
 /** The present value of a condition. */
-type Asked = (condition: Condition) => Pick<Answer, 'holds' | 'stays' | 'vacuous' | 'nodes'>;
+type Asked = (condition: Condition) => Pick<ConditionResult, 'holds' | 'stays' | 'vacuous' | 'nodes'>;
 
 export interface ClaimWatch {
   /** Called after each step, and when the deadline has passed. @returns why the claim is broken, if it is */
@@ -114,7 +114,7 @@ class Eventually implements ClaimWatch {
   deadline: Micros;
   isDoubtful = false;
   private isOpen = true;
-  private vacuous: Answer['vacuous'];
+  private vacuous: ConditionResult['vacuous'];
   private readonly condition: Condition;
 
   constructor(condition: Condition, deadline: Micros) {
@@ -149,7 +149,7 @@ class Eventually implements ClaimWatch {
   }
 }
 
-function because(what: string, vacuous: Answer['vacuous']): string {
+function because(what: string, vacuous: ConditionResult['vacuous']): string {
   return vacuous ? `${what} ${vacuous.why}` : what;
 }
 

@@ -5,7 +5,7 @@ import { Meter } from '../check/consistency/meter.ts';
 import type { RegisterHistory } from '../check/consistency/register-history.ts';
 import { findOrder } from '../check/consistency/sequential.ts';
 import { validateHistory, type History } from '../check/history.ts';
-import { checkLinearizability, type Budget } from '../check/linearizability/check.ts';
+import { checkLinearizability, type LinearizabilityBudget } from '../check/linearizability/check.ts';
 import type { Model } from '../check/linearizability/model.ts';
 import type { TraceEvent } from '../sim/trace.ts';
 import { HISTORY_MODELS, isIsolation, type HistoryModel } from './scene.ts';
@@ -29,7 +29,7 @@ export interface ClientHistory {
    * Judges whether the history satisfies a consistency model.
    * @param events as for `historyOf`
    */
-  judge(events: readonly TraceEvent[], model: HistoryModel, budget: Budget): Truth;
+  judge(events: readonly TraceEvent[], model: HistoryModel, budget: LinearizabilityBudget): Truth;
 }
 
 interface Reading<Input, Output> extends Pick<ClientHistory, 'isOfHistory'> {
@@ -88,7 +88,7 @@ function inOrder(events: readonly TraceEvent[]): readonly TraceEvent[] {
 function isSequential<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,
-  budget: Budget,
+  budget: LinearizabilityBudget,
 ): Truth {
   validateHistory(history);
   return (
@@ -100,7 +100,7 @@ function isSequential<State, Input, Output>(
 function isLinearizable<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,
-  budget: Budget,
+  budget: LinearizabilityBudget,
 ): Truth {
   const { kind } = checkLinearizability(model, history, budget);
   return kind === 'undecided' ? kind : kind === 'linearizable';

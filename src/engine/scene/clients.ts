@@ -3,7 +3,7 @@
  */
 import { UserError } from '../../shared/util/user-error.ts';
 import type { History } from '../check/history.ts';
-import type { Budget } from '../check/linearizability/check.ts';
+import type { LinearizabilityBudget } from '../check/linearizability/check.ts';
 import type { NodeId } from '../sim/process.ts';
 import type { Micros } from '../sim/time.ts';
 import type { TraceEvent } from '../sim/trace.ts';
@@ -27,7 +27,7 @@ export interface Clients {
 }
 
 /** The budget for one check, which takes a few tenths of a second. */
-const BUDGET: Budget = { moves: 1_000_000, bytes: 100_000_000 };
+const BUDGET: LinearizabilityBudget = { moves: 1_000_000, bytes: 100_000_000 };
 
 /** An undecided check runs again once the history has grown by this factor, or is complete. */
 const GROWTH = 1.5;

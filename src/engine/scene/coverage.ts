@@ -4,7 +4,7 @@ import type { Schedule } from '../sim/schedule.ts';
 import { formatDuration } from '../sim/time.ts';
 import type { Branching, Claim, Scene } from './scene.ts';
 
-export interface Coverage extends Partial<OperationCounts> {
+export interface SceneCoverage extends Partial<OperationCounts> {
   readonly steps: number;
   readonly faults: number;
   readonly untested: readonly Untested[];

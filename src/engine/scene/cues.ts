@@ -5,7 +5,7 @@ import type { Micros } from '../sim/time.ts';
 import { resolveNodes } from './expressions.ts';
 import { findWitnesses, type Moment } from './moment.ts';
 import type { NodeSet, SceneAction, Statement } from './scene.ts';
-import type { Scope } from './state.ts';
+import type { NamedNodes } from './state.ts';
 
 /** Tracks how much of an experiment's solution a run has carried out, in order to point at the next click. */
 export interface Cue {
@@ -17,7 +17,7 @@ export interface Cue {
   readonly nodes: readonly NodeId[];
   /** The time from which the click is due, or null while the solution waits for a condition. */
   readonly dueAt: Micros | null;
-  readonly scope: Scope;
+  readonly scope: NamedNodes;
   /** The previous click, which the learner has already made. */
   readonly made?: Pick<Cue, 'action' | 'nodes'>;
 }
@@ -102,7 +102,7 @@ function targetOf(action: SceneAction): NodeSet | null | undefined {
  * Resolves a set to its nodes. The result is empty if a setting has removed one that the set names, or if a name hasn't
  * been given yet.
  */
-function resolve<Message>(set: NodeSet, moment: Moment<Message>, scope: Scope): readonly NodeId[] {
+function resolve<Message>(set: NodeSet, moment: Moment<Message>, scope: NamedNodes): readonly NodeId[] {
   try {
     return resolveNodes(set, moment, scope);
   } catch (error) {

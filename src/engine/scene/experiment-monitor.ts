@@ -12,12 +12,12 @@ import { contains } from './coverage.ts';
 import { advanceCue, unroll, type Cue } from './cues.ts';
 import { nameOf, findWitnesses, type Moment } from './moment.ts';
 import type { Experiment, Naming, NodeSet, Statement } from './scene.ts';
-import type { Scope } from './state.ts';
+import type { NamedNodes } from './state.ts';
 import { RunningTallies } from './tallies.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 /** Where a run has first shown an experiment. */
-export interface Finding {
+export interface ExperimentFinding {
   readonly step: number;
   readonly time: Micros;
   readonly nodes: readonly NodeId[];
@@ -27,10 +27,10 @@ export interface Finding {
 
 interface Attempt {
   /** The names at the start, and after each milestone that has been reached. */
-  readonly scopes: readonly Scope[];
+  readonly scopes: readonly NamedNodes[];
   /** The step since which the experiment's goal has held. */
-  readonly since?: Pick<Finding, 'step' | 'time'>;
-  readonly finding?: Finding;
+  readonly since?: Pick<ExperimentFinding, 'step' | 'time'>;
+  readonly finding?: ExperimentFinding;
 }
 
 interface CueHistory {
@@ -42,7 +42,7 @@ interface CueHistory {
 interface Memory<Message> {
   attempts: readonly Attempt[];
   /** Where each experiment's breakpoint has first held after the prelude. */
-  breakpoints: readonly (Finding | undefined)[];
+  breakpoints: readonly (ExperimentFinding | undefined)[];
   /** Each experiment's cues so far, the latest first. */
   cues: readonly (CueHistory | undefined)[];
   violated: readonly string[];
@@ -59,7 +59,7 @@ interface Subject<Message> {
   readonly trace: TraceView;
 }
 
-const NO_NAMES: Scope = new Map();
+const NO_NAMES: NamedNodes = new Map();
 const NOT_BEGUN: Attempt = { scopes: [NO_NAMES] };
 
 export class ExperimentMonitor<Message> implements Monitor<Message> {
@@ -95,11 +95,11 @@ export class ExperimentMonitor<Message> implements Monitor<Message> {
     };
   }
 
-  findingOf(id: string): Finding | undefined {
+  findingOf(id: string): ExperimentFinding | undefined {
     return this.memory.attempts[this.subject.experiments.findIndex((each) => each.id === id)]?.finding;
   }
 
-  breakpointOf(id: string): Finding | undefined {
+  breakpointOf(id: string): ExperimentFinding | undefined {
     return this.memory.breakpoints[this.subject.experiments.findIndex((each) => each.id === id)];
   }
 
@@ -181,7 +181,7 @@ export class ExperimentMonitor<Message> implements Monitor<Message> {
   }
 
   /** A violation is marked at the node whose step has shown it. */
-  private winnersOf({ win }: Experiment, moment: Moment<Message>, scope: Scope): readonly NodeId[] | undefined {
+  private winnersOf({ win }: Experiment, moment: Moment<Message>, scope: NamedNodes): readonly NodeId[] | undefined {
     if (win.kind !== 'violation') return findWitnesses(win.condition, moment, scope);
     return this.memory.violated.includes(win.property)
       ? moment.events.slice(0, 1).flatMap(({ node }) => node ?? [])

@@ -3,14 +3,14 @@ import { UserError } from '../../shared/util/user-error.ts';
 import type { Node } from '../sim/node.ts';
 import type { NodeId } from '../sim/process.ts';
 import { describeSet } from './describe.ts';
-import type { Comparison, NodeSet, Operator, Predicate, Term, Value } from './scene.ts';
-import type { SceneState, Scope } from './state.ts';
+import type { Comparison, NodeSet, Operator, Predicate, Term, SceneValue } from './scene.ts';
+import type { SceneState, NamedNodes } from './state.ts';
 
 /**
  * The nodes of a set, in ascending order and without duplicates.
  * @throws UserError with the alternatives, for an unknown name or if there are too few nodes to pick from
  */
-export function resolveNodes<Message>(set: NodeSet, state: SceneState<Message>, scope: Scope): readonly NodeId[] {
+export function resolveNodes<Message>(set: NodeSet, state: SceneState<Message>, scope: NamedNodes): readonly NodeId[] {
   const { nodes, vocabulary } = state;
   const those = (holds: (node: Node<Message>) => boolean) =>
     nodes.filter((node) => !node.isExternal && holds(node)).map(({ id }) => id);
@@ -46,12 +46,12 @@ export function resolveNodes<Message>(set: NodeSet, state: SceneState<Message>, 
 export function placesIn<Message>(
   set: NodeSet | null,
   state: SceneState<Message>,
-  scope: Scope,
+  scope: NamedNodes,
 ): readonly NodeId[] | undefined {
   return set ? resolveNodes(set, state, scope) : undefined;
 }
 
-function resolveName<Message>(name: string, state: SceneState<Message>, scope: Scope): readonly NodeId[] {
+function resolveName<Message>(name: string, state: SceneState<Message>, scope: NamedNodes): readonly NodeId[] {
   const given = scope.get(name);
   if (given) return given;
   const group = state.groups.get(name);
@@ -70,7 +70,7 @@ export function isTrueOf<Message>(
   predicate: Predicate,
   node: Node<Message>,
   state: SceneState<Message>,
-  scope: Scope,
+  scope: NamedNodes,
 ): boolean {
   switch (predicate.kind) {
     case 'all':
@@ -96,7 +96,11 @@ export function isTrueOf<Message>(
  * The value of a term now; undefined if its set is empty or nothing has happened yet.
  * @throws UserError for a field of several nodes
  */
-export function evaluateTerm<Message>(term: Term, state: SceneState<Message>, scope: Scope): Value | undefined {
+export function evaluateTerm<Message>(
+  term: Term,
+  state: SceneState<Message>,
+  scope: NamedNodes,
+): SceneValue | undefined {
   switch (term.kind) {
     case 'literal':
     case 'duration':
@@ -124,7 +128,7 @@ export function evaluateTerm<Message>(term: Term, state: SceneState<Message>, sc
   }
 }
 
-function calculate(left: Value | undefined, by: Operator, right: Value | undefined): number | undefined {
+function calculate(left: SceneValue | undefined, by: Operator, right: SceneValue | undefined): number | undefined {
   if (typeof left !== 'number' || typeof right !== 'number') return undefined;
   switch (by) {
     case '+':
@@ -138,7 +142,7 @@ function calculate(left: Value | undefined, by: Operator, right: Value | undefin
   }
 }
 
-function only<Message>(set: NodeSet, state: SceneState<Message>, scope: Scope): Node<Message> | undefined {
+function only<Message>(set: NodeSet, state: SceneState<Message>, scope: NamedNodes): Node<Message> | undefined {
   // There may be no node with the role yet. For example, at the very start no node is up.
   if (set.kind === 'pick' && resolveNodes(set.of, state, scope).length < set.count) return undefined;
   const [id, ...others] = resolveNodes(set, state, scope);
@@ -148,7 +152,7 @@ function only<Message>(set: NodeSet, state: SceneState<Message>, scope: Scope): 
 }
 
 /** Compares two values. A missing value matches no comparison. */
-export function compare(left: Value | undefined, by: Comparison, right: Value | undefined): boolean {
+export function compare(left: SceneValue | undefined, by: Comparison, right: SceneValue | undefined): boolean {
   if (left === undefined || right === undefined) return false;
   switch (by) {
     case '=':

@@ -8,9 +8,9 @@ import { hasYetToStart } from '../sim/objections.ts';
 import type { NodeId } from '../sim/process.ts';
 import type { TraceEvent } from '../sim/trace.ts';
 import { compare, isTrueOf, resolveNodes, placesIn, evaluateTerm } from './expressions.ts';
-import type { SceneState, Scope } from './state.ts';
+import type { SceneState, NamedNodes } from './state.ts';
 import { tooEarly, vacuousCondition, roleIn, type VacuousCondition } from './vacuous.ts';
-import type { Condition, FieldTest, Quantity, Value } from './scene.ts';
+import type { Condition, FieldTest, NodeQuantifier, SceneValue } from './scene.ts';
 import { conjunction, disjunction, negation, type Truth } from './truth.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
@@ -19,7 +19,7 @@ export interface Moment<Message> extends SceneState<Message> {
   readonly events: readonly TraceEvent[];
 }
 
-export interface Answer {
+export interface ConditionResult {
   readonly holds: Truth;
   /**
    * Whether the condition still holds once the events of this step are no longer news. If not, the next step that makes
@@ -39,7 +39,7 @@ export interface Answer {
  * Evaluates a condition at a moment.
  * @throws UserError for an unknown name, field or role
  */
-export function ask<Message>(condition: Condition, moment: Moment<Message>, scope: Scope): Answer {
+export function ask<Message>(condition: Condition, moment: Moment<Message>, scope: NamedNodes): ConditionResult {
   const answer = judge(condition, moment, scope);
   return answer.vacuous ? { holds: false, stays: false, nodes: [], vacuous: answer.vacuous } : answer;
 }
@@ -48,7 +48,7 @@ export function ask<Message>(condition: Condition, moment: Moment<Message>, scop
 export function findWitnesses<Message>(
   condition: Condition,
   moment: Moment<Message>,
-  scope: Scope,
+  scope: NamedNodes,
 ): readonly NodeId[] | undefined {
   try {
     // This runs after every step, and usually the first part of an "and" already fails.
@@ -66,7 +66,7 @@ export function findWitnesses<Message>(
  * Nodes start one step after another, and until then they have no role and no fields. So an answer that has read those
  * of such a node means nothing yet.
  */
-function judge<Message>(condition: Condition, moment: Moment<Message>, scope: Scope): Answer {
+function judge<Message>(condition: Condition, moment: Moment<Message>, scope: NamedNodes): ConditionResult {
   const { nodes, vocabulary } = moment;
   const readsNodes = condition.kind === 'nodes' || condition.kind === 'each' || condition.kind === 'compare';
   if (!readsNodes || !nodes.some(hasYetToStart)) return evaluate(condition, moment, scope);
@@ -94,7 +94,7 @@ function judge<Message>(condition: Condition, moment: Moment<Message>, scope: Sc
 }
 
 /** Evaluates a condition by plain logic, in which a statement about every node of an empty set holds. */
-function evaluate<Message>(condition: Condition, moment: Moment<Message>, scope: Scope): Answer {
+function evaluate<Message>(condition: Condition, moment: Moment<Message>, scope: NamedNodes): ConditionResult {
   switch (condition.kind) {
     case 'all':
     case 'any': {
@@ -160,16 +160,16 @@ function evaluate<Message>(condition: Condition, moment: Moment<Message>, scope:
 }
 
 /** @param isOneEnough whether a single answer can decide the condition, as in "or" */
-function vacuousAmong(answers: readonly Answer[], isOneEnough: boolean): VacuousCondition | undefined {
+function vacuousAmong(answers: readonly ConditionResult[], isOneEnough: boolean): VacuousCondition | undefined {
   const found = answers.find(({ vacuous }) => vacuous)?.vacuous;
   return isOneEnough && answers.some(({ vacuous }) => !vacuous) ? undefined : found;
 }
 
-function lasting(holds: Truth, nodes: readonly NodeId[] = []): Answer {
+function lasting(holds: Truth, nodes: readonly NodeId[] = []): ConditionResult {
   return { holds, stays: holds, nodes };
 }
 
-function isEnough(quantity: Quantity, count: number, of: number): boolean {
+function isEnough(quantity: NodeQuantifier, count: number, of: number): boolean {
   switch (quantity.kind) {
     case 'every':
       return count === of;
@@ -191,7 +191,7 @@ function hasAll<Message>(
   { payload }: TraceEvent,
   tests: readonly FieldTest[],
   moment: Moment<Message>,
-  scope: Scope,
+  scope: NamedNodes,
 ): boolean {
   return tests.every(({ field, by, value }) => {
     const found = (payload as Readonly<Record<string, unknown>> | null)?.[field];
@@ -199,6 +199,6 @@ function hasAll<Message>(
   });
 }
 
-function isValue(value: unknown): value is Value {
+function isValue(value: unknown): value is SceneValue {
   return typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean';
 }

@@ -1,5 +1,5 @@
 /** Detects the moment at which a condition starts to hold. */
-import type { Answer } from './moment.ts';
+import type { ConditionResult } from './moment.ts';
 
 export class RisingEdge {
   private held: boolean;
@@ -13,7 +13,7 @@ export class RisingEdge {
    * Call this after each step. Returns whether the condition started to hold with that step. If it held before only
    * because something had just happened, it counts as starting again: `n1 crashes` starts to hold at every crash.
    */
-  detect({ holds, stays }: Pick<Answer, 'holds' | 'stays'>): boolean {
+  detect({ holds, stays }: Pick<ConditionResult, 'holds' | 'stays'>): boolean {
     const came = holds === true && !this.held;
     this.held = stays === true;
     return came;

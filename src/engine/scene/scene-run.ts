@@ -13,14 +13,14 @@ import type { TraceEvent } from '../sim/trace.ts';
 import { resolveActions } from './actions.ts';
 import { conditionOf, createClaimWatch, type ClaimWatch } from './claims.ts';
 import { RunningClients } from './clients.ts';
-import { contains, lackOfOperations, missingFaults, openGoal, type Coverage, type Untested } from './coverage.ts';
+import { contains, lackOfOperations, missingFaults, openGoal, type SceneCoverage, type Untested } from './coverage.ts';
 import { withReason } from './describe.ts';
 import { resolveNodes, evaluateTerm } from './expressions.ts';
 import type { SceneFailure } from './failure.ts';
-import { ask, nameOf, type Answer as Asked, type Moment } from './moment.ts';
+import { ask, nameOf, type ConditionResult as Asked, type Moment } from './moment.ts';
 import {
   storySwitchOf,
-  type Question,
+  type QuestionInScene,
   type Claim,
   type Condition,
   type NodeSet,
@@ -29,18 +29,18 @@ import {
   type SceneAction,
   type Statement,
   type Term,
-  type Value,
+  type SceneValue,
 } from './scene.ts';
 import { actualValues, valuesOfEvents } from './actual-values.ts';
-import type { SceneState, Scope } from './state.ts';
+import type { SceneState, NamedNodes } from './state.ts';
 import { Progressing, type Director } from './strands.ts';
 import { RunningTallies } from './tallies.ts';
-import type { Command, Stage } from './vocabulary.ts';
+import type { NodeCommand, SceneSetup } from './vocabulary.ts';
 
 /** Something the scene told the reader, and when. */
-export type Remark = { readonly step: number; readonly time: Micros } & (
+export type SceneRemark = { readonly step: number; readonly time: Micros } & (
   | { readonly kind: 'say'; readonly text: string; readonly hidesStory?: true }
-  | Question
+  | QuestionInScene
 );
 
 /**
@@ -64,7 +64,7 @@ export class EndlessScene extends UserError {
 /** A claim that is open because a search exceeded its budget. */
 export type SceneDoubt = Pick<SceneFailure, 'step' | 'time' | 'what'> & { readonly claim: number };
 
-const NO_NAMES: Scope = new Map();
+const NO_NAMES: NamedNodes = new Map();
 
 /** A claim that hasn't been broken. */
 interface Watched {
@@ -75,7 +75,7 @@ interface Watched {
 
 export class SceneRun<Message> implements Director {
   readonly run: Run<Message>;
-  readonly remarks: Remark[] = [];
+  readonly remarks: SceneRemark[] = [];
   readonly failures: SceneFailure[] = [];
   /** The claims that stayed undecided. The list is complete when the scene has ended. */
   readonly doubts: SceneDoubt[] = [];
@@ -84,11 +84,11 @@ export class SceneRun<Message> implements Director {
   /** The current time: that of the last step, or later if the next step hasn't come yet. */
   time: Micros = 0;
   private readonly scene: Scene;
-  private readonly stage: Stage<Message>;
+  private readonly stage: SceneSetup<Message>;
   private readonly groups: ReadonlyMap<string, NodeSet>;
   private readonly tallies: RunningTallies<Message>;
   private readonly clients: RunningClients;
-  private readonly told: Command[] = [];
+  private readonly told: NodeCommand[] = [];
   private readonly strands: Progressing[];
   /** Properties that the scene expects to be violated. */
   private readonly expected: ReadonlySet<string>;
@@ -101,7 +101,7 @@ export class SceneRun<Message> implements Director {
   private work = 0;
 
   /** @throws UserError for a scene that refers to something unknown */
-  constructor(scene: Scene, stage: Stage<Message>, seed: number) {
+  constructor(scene: Scene, stage: SceneSetup<Message>, seed: number) {
     this.scene = scene;
     this.stage = stage;
     this.groups = new Map(scene.groups.map(({ name, nodes }) => [name, nodes]));
@@ -175,12 +175,12 @@ export class SceneRun<Message> implements Director {
     return this.asked(condition).holds === true;
   }
 
-  evaluate(term: Term): Value | undefined {
+  evaluate(term: Term): SceneValue | undefined {
     return evaluateTerm(term, this.state(), NO_NAMES);
   }
 
   /** Reports what the run has put to the test. Call this when the scene has ended. */
-  coverage(): Coverage {
+  coverage(): SceneCoverage {
     const { run, scene, stage } = this;
     const counts = tryOrUndefined(() => this.clients.counts()) ?? {};
     const taken = run.schedule.filter(({ at }) => at <= this.time);
@@ -209,7 +209,7 @@ export class SceneRun<Message> implements Director {
   }
 
   /** Performs a scene's action, and returns the simulator's actions that it stands for now. */
-  act(action: SceneAction, scope: Scope): readonly Action[] {
+  act(action: SceneAction, scope: NamedNodes): readonly Action[] {
     const circumstances = { ...this.state(), inFlight: () => this.head.messagesInFlight() };
     const work = 'messages' in action ? 1 + Math.ceil(circumstances.inFlight().length / MESSAGES_PER_WORK) : 1;
     const actions = resolveActions(action, circumstances, scope);
@@ -222,15 +222,15 @@ export class SceneRun<Message> implements Director {
     return actions;
   }
 
-  nodesIn(set: NodeSet, scope: Scope): readonly NodeId[] {
+  nodesIn(set: NodeSet, scope: NamedNodes): readonly NodeId[] {
     return resolveNodes(set, this.state(), scope);
   }
 
-  say(said: Parameters<Director['say']>[0], scope: Scope): void {
+  say(said: Parameters<Director['say']>[0], scope: NamedNodes): void {
     this.remarks.push({ ...this.here(), kind: 'say', text: this.filled(said.text, scope), ...storySwitchOf(said) });
   }
 
-  ask({ question, answers, explanation, ...asked }: Parameters<Director['ask']>[0], scope: Scope): void {
+  ask({ question, answers, explanation, ...asked }: Parameters<Director['ask']>[0], scope: NamedNodes): void {
     const filled = (text: string): string => this.filled(text, scope);
     this.remarks.push({
       ...this.here(),
@@ -242,7 +242,7 @@ export class SceneRun<Message> implements Director {
   }
 
   /** Writes the nodes that a name stands for in place of the name in braces. */
-  private filled(text: string, scope: Scope): string {
+  private filled(text: string, scope: NamedNodes): string {
     return text.replace(/\{([^{}]+)\}/g, (braces, name: string) => {
       const named = scope.get(name)?.map((id) => this.head.nameOf(id));
       return named ? named.join(', ') || 'no node' : braces;
@@ -366,7 +366,7 @@ export class SceneRun<Message> implements Director {
 
   /** A plot that refers to something that doesn't exist is a failure. */
   private measure({ title, value }: Plot): number | null {
-    let measured: Value | undefined;
+    let measured: SceneValue | undefined;
     const why = runJudge(() => {
       measured = evaluateTerm(value, this.state(), NO_NAMES);
       return undefined;
@@ -459,13 +459,13 @@ function runJudge(judge: () => string | undefined): string | undefined {
 }
 
 /** The system's own faults, the scene's actions at fixed times, and its random faults. */
-function scheduleOf<Message>(scene: Scene, stage: Stage<Message>, seed: number): Schedule {
+function scheduleOf<Message>(scene: Scene, stage: SceneSetup<Message>, seed: number): Schedule {
   return sortByTime([...stage.schedule, ...scene.schedule, ...drawSceneFaults(scene, stage, seed)]);
 }
 
 export function drawSceneFaults<Message>(
   { faults }: Pick<Scene, 'faults'>,
-  { system }: Pick<Stage<Message>, 'system'>,
+  { system }: Pick<SceneSetup<Message>, 'system'>,
   seed: number,
 ): Schedule {
   if (!faults) return [];

@@ -85,7 +85,7 @@ export interface Experiment {
   /** The nodes to mark; if there are none, those for which `win` holds. */
   readonly nodes: readonly NodeId[];
   /** The parameter values that a run must have to count for the experiment. */
-  readonly parameters: Move['parameters'];
+  readonly parameters: SceneMove['parameters'];
   /** When this first holds, the player waits for the learner's next click. */
   readonly breakpoint: Condition | null;
   /** What has to happen before `win`, in order. */
@@ -97,7 +97,7 @@ export interface Experiment {
   readonly lasting: Micros;
   /** How long the run goes on after `win` until the picture shows the result. The tick and the pause wait for that. */
   readonly pauseAfter?: Micros;
-  readonly solution: Pick<Move, 'parameters' | 'body'> | null;
+  readonly solution: Pick<SceneMove, 'parameters' | 'body'> | null;
 }
 
 export interface Control {
@@ -112,7 +112,7 @@ export interface Alternatives {
 }
 
 /** Statements that the reader can choose. */
-export interface Option {
+export interface SceneOption {
   readonly label: string;
   /** A click on one of these nodes offers the option. */
   readonly nodes: readonly NodeId[];
@@ -122,7 +122,7 @@ export interface Option {
 /** A point of a strand at which one of several options runs. */
 export interface Branching extends Control {
   readonly kind: 'branching';
-  readonly options: readonly Option[];
+  readonly options: readonly SceneOption[];
   readonly chosen: number;
 }
 
@@ -130,7 +130,7 @@ export interface Branching extends Control {
 export interface Puzzle {
   /** The time of the first move. */
   readonly from: Micros;
-  readonly moves: readonly Move[];
+  readonly moves: readonly SceneMove[];
   readonly win:
     | { readonly kind: 'violation'; readonly property: string }
     | { readonly kind: 'when' | 'finally'; readonly condition: Condition };
@@ -147,7 +147,7 @@ export interface Puzzle {
   /** The system that withstands the learner's moves, and why. */
   readonly fix: {
     readonly label: string;
-    readonly parameters: Move['parameters'];
+    readonly parameters: SceneMove['parameters'];
     readonly explanation: string;
     /** Whether the moves repair an incident. The fixed system then faces the incident without them. */
     readonly isPreventive?: true;
@@ -175,7 +175,7 @@ export interface Allowance {
   readonly times: number;
 }
 
-export interface Move extends Option {
+export interface SceneMove extends SceneOption {
   /** The move is offered only while this holds. */
   readonly condition: Condition | null;
   /** Parameters that the move sets for the whole run. */
@@ -254,21 +254,21 @@ export type Statement =
   /** Gives a name to the nodes that are in the set now. */
   | ({ readonly kind: 'name' } & Naming)
   | { readonly kind: 'say'; readonly text: string; readonly hidesStory?: true }
-  | Question;
+  | QuestionInScene;
 
-export interface Question {
+export interface QuestionInScene {
   readonly kind: 'ask';
   readonly hidesStory?: true;
   /** Set if the answer is about a run that the picture doesn't show. */
   readonly isHypothetical?: true;
   readonly question: string;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly SceneAnswer[];
   readonly explanation: string;
   /** The run that plays the answer, by the labels of the controls' options, and what the page says about it. */
   readonly shown?: { readonly options: readonly string[]; readonly caption: string };
 }
 
-export interface Answer {
+export interface SceneAnswer {
   readonly text: string;
   readonly isRight: boolean;
 }
@@ -320,7 +320,7 @@ export type Condition =
   | { readonly kind: 'all' | 'any'; readonly of: readonly Condition[] }
   | { readonly kind: 'not'; readonly of: Condition }
   /** How many of the nodes match. */
-  | { readonly kind: 'nodes'; readonly quantity: Quantity; readonly of: NodeSet; readonly are: Predicate }
+  | { readonly kind: 'nodes'; readonly quantity: NodeQuantifier; readonly of: NodeSet; readonly are: Predicate }
   /** The condition must hold for each node, which it refers to by the name in `as`. */
   | { readonly kind: 'each'; readonly of: NodeSet; readonly as: string; readonly condition: Condition }
   | { readonly kind: 'compare'; readonly left: Term; readonly by: Comparison; readonly right: Term }
@@ -343,7 +343,7 @@ export function isIsolation(model: string): model is (typeof ISOLATION_MODELS)[n
   return (ISOLATION_MODELS as readonly string[]).includes(model);
 }
 
-export type Quantity =
+export type NodeQuantifier =
   | { readonly kind: 'every' }
   | { readonly kind: 'at least' | 'at most' | 'exactly'; readonly count: number };
 
@@ -366,7 +366,7 @@ export interface FieldTest {
 }
 
 export type Term =
-  | { readonly kind: 'literal'; readonly value: Value }
+  | { readonly kind: 'literal'; readonly value: SceneValue }
   | { readonly kind: 'duration'; readonly value: Micros }
   /** If a value is missing, or the divisor is 0, no comparison holds. */
   | { readonly kind: 'arithmetic'; readonly left: Term; readonly by: Operator; readonly right: Term }
@@ -405,7 +405,7 @@ export type MessageFate = 'sent' | 'delivered' | 'lost';
 
 export type OperationMeasure = 'completed' | 'shortest' | 'median' | 'longest';
 
-export type Value = number | string | boolean;
+export type SceneValue = number | string | boolean;
 
 /** A requirement. `text` is its wording for readers. */
 export interface Claim {

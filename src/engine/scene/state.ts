@@ -6,7 +6,7 @@ import type { Tallies } from './tallies.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 /** Names that statements gave to sets of nodes. */
-export type Scope = ReadonlyMap<string, readonly NodeId[]>;
+export type NamedNodes = ReadonlyMap<string, readonly NodeId[]>;
 
 /** The nodes at some moment, their names, and what is known about the run so far. */
 export interface SceneState<Message> {

@@ -2,10 +2,10 @@
 import { UserError } from '../../shared/util/user-error.ts';
 import type { NodeId } from '../sim/process.ts';
 import type { Micros } from '../sim/time.ts';
-import type { Answer as Asked } from './moment.ts';
+import type { ConditionResult as Asked } from './moment.ts';
 import { RisingEdge } from './rising-edge.ts';
-import type { Condition, NodeSet, SceneAction, Question, Statement, Strand } from './scene.ts';
-import type { Scope } from './state.ts';
+import type { Condition, NodeSet, SceneAction, QuestionInScene, Statement, Strand } from './scene.ts';
+import type { NamedNodes } from './state.ts';
 
 /** The operations that statements can use. */
 export interface Director {
@@ -15,11 +15,11 @@ export interface Director {
    * @throws Error if it has run too long
    */
   spend(): void;
-  act(action: SceneAction, scope: Scope): void;
-  nodesIn(set: NodeSet, scope: Scope): readonly NodeId[];
+  act(action: SceneAction, scope: NamedNodes): void;
+  nodesIn(set: NodeSet, scope: NamedNodes): readonly NodeId[];
   /** Texts may name nodes, as in "{L} is the leader." */
-  say(said: Extract<Statement, { readonly kind: 'say' }>, scope: Scope): void;
-  ask(asked: Question, scope: Scope): void;
+  say(said: Extract<Statement, { readonly kind: 'say' }>, scope: NamedNodes): void;
+  ask(asked: QuestionInScene, scope: NamedNodes): void;
 }
 
 /** The reason why a strand waits: for a time, for a condition with an optional deadline, or for the next occasion. */
@@ -31,7 +31,7 @@ const NEXT_OCCASION = 'the next occasion';
 /** A strand that resumes receives the nodes for which its condition holds. */
 type Steps = Generator<Pause, void, readonly NodeId[]>;
 
-const NO_NAMES: Scope = new Map();
+const NO_NAMES: NamedNodes = new Map();
 
 /** A running strand. */
 export class Progressing {
@@ -62,7 +62,7 @@ export class Progressing {
   }
 
   /** Call this after each step, including the strand's own, to check whether its condition holds. */
-  notice(ask: (condition: Condition, scope: Scope) => Asked): void {
+  notice(ask: (condition: Condition, scope: NamedNodes) => Asked): void {
     this.occasions?.notice(ask);
     const { waitsFor } = this;
     if (typeof waitsFor !== 'object' || 'until' in waitsFor || this.awaited) return;
@@ -112,7 +112,7 @@ class Occasions {
     this.condition = condition;
   }
 
-  notice(ask: (condition: Condition, scope: Scope) => Asked): void {
+  notice(ask: (condition: Condition, scope: NamedNodes) => Asked): void {
     const answer = ask(this.condition, NO_NAMES);
     if (this.rising.detect(answer)) this.open.push(answer.nodes);
   }

@@ -5,7 +5,7 @@ import type { NodeId } from '../sim/process.ts';
 import type { Schedule } from '../sim/schedule.ts';
 import type { System } from '../sim/system.ts';
 import type { ClientHistory } from './client-history.ts';
-import type { Value } from './scene.ts';
+import type { SceneValue } from './scene.ts';
 
 export interface Word {
   readonly name: string;
@@ -34,7 +34,7 @@ export interface Vocabulary<Message> {
   roleOf(node: Node<Message>): string | undefined;
   readonly fields: readonly FieldWord[];
   /** The value of a node's field, or undefined if the node doesn't have this field now. */
-  valueOf(node: Node<Message>, field: string): Value | undefined;
+  valueOf(node: Node<Message>, field: string): SceneValue | undefined;
   /** The names of the notes that processes write. */
   readonly events: readonly EventWord[];
   readonly messages: readonly Word[];
@@ -44,13 +44,13 @@ export interface Vocabulary<Message> {
   readonly history?: ClientHistory;
 }
 
-export interface Command {
+export interface NodeCommand {
   readonly node: NodeId;
   readonly command: string;
 }
 
 /** Everything that a scene needs to run. */
-export interface Stage<Message> {
+export interface SceneSetup<Message> {
   readonly system: System<Message>;
   readonly vocabulary: Vocabulary<Message>;
   /** The properties that the monitor checks. */
@@ -63,5 +63,5 @@ export interface Stage<Message> {
    * @param told commands so far, in order
    * @throws UserError for a command that can't be given
    */
-  checkCommand(command: Command, told: readonly Command[]): void;
+  checkCommand(command: NodeCommand, told: readonly NodeCommand[]): void;
 }

@@ -10,7 +10,7 @@ import type { NetworkSpec } from './network.ts';
 import type { Schedule } from './schedule.ts';
 import type { Micros } from './time.ts';
 
-export type Effect =
+export type ProcessEffect =
   | readonly [kind: 'send', to: NodeId, message: unknown]
   | readonly [kind: 'set-timer', name: string, delay: Micros]
   | readonly [kind: 'cancel-timer', name: string]
@@ -18,20 +18,20 @@ export type Effect =
   | readonly [kind: 'sync', laterWrites?: number];
 
 /** How a process reacted to one input. */
-export interface Turn {
+export interface ProcessReaction {
   /** The turn's effects, under the key that run files have. */
-  readonly deeds: readonly Effect[];
+  readonly deeds: readonly ProcessEffect[];
   /** The state that the process showed afterwards; left out if it hasn't changed. */
   readonly shown?: unknown;
 }
 
 /** A process that knows what it has done in its life so far. */
 export interface TurnKeeper extends Process<unknown> {
-  listTurns(): readonly Turn[];
+  listTurns(): readonly ProcessReaction[];
 }
 
 /** The turns of a node, life by life. */
-type RecordedNode = readonly (readonly Turn[])[];
+type RecordedNode = readonly (readonly ProcessReaction[])[];
 
 export interface RunRecord {
   /** The names of the nodes. */
@@ -59,15 +59,15 @@ interface Describe {
   message(message: unknown): unknown;
   shown(shown: unknown): unknown;
   /** Called for each effect of the process, while its code is running. */
-  did?(effect: Effect): void;
+  did?(effect: ProcessEffect): void;
 }
 
 /** Runs a process and records what it does. The process may use the store's cells but not its log. */
 export class RecordedProcess<Message> implements Process<Message> {
   private readonly process: Process<Message>;
-  private readonly turns: Turn[];
+  private readonly turns: ProcessReaction[];
   private readonly describe: Describe;
-  private deeds: Effect[] = [];
+  private deeds: ProcessEffect[] = [];
   private lastShown: unknown;
 
   /**
@@ -77,7 +77,7 @@ export class RecordedProcess<Message> implements Process<Message> {
   constructor(
     context: Context<Message, unknown>,
     create: (context: Context<Message, unknown>) => Process<Message>,
-    turns: Turn[],
+    turns: ProcessReaction[],
     describe: Describe,
   ) {
     this.turns = turns;
@@ -126,7 +126,7 @@ export class RecordedProcess<Message> implements Process<Message> {
   }
 
   private watched(context: Context<Message, unknown>): Context<Message, unknown> {
-    const did = (...effect: Effect): void => {
+    const did = (...effect: ProcessEffect): void => {
       this.deeds.push(effect);
       this.describe.did?.(effect);
     };
@@ -168,10 +168,10 @@ export class RecordedProcess<Message> implements Process<Message> {
 /** Replays one turn for each input, and does nothing once the record ends. */
 export class ReplayedProcess implements TurnKeeper {
   private readonly context: Context<unknown, unknown>;
-  private readonly turns: readonly Turn[];
+  private readonly turns: readonly ProcessReaction[];
   private taken = 0;
 
-  constructor(context: Context<unknown, unknown>, turns: readonly Turn[]) {
+  constructor(context: Context<unknown, unknown>, turns: readonly ProcessReaction[]) {
     this.context = context;
     this.turns = turns;
   }
@@ -209,7 +209,7 @@ export class ReplayedProcess implements TurnKeeper {
     return this.turns.findLast(({ shown }, index) => index < this.taken && shown !== undefined)?.shown;
   }
 
-  listTurns(): readonly Turn[] {
+  listTurns(): readonly ProcessReaction[] {
     return this.turns.slice(0, this.taken);
   }
 
@@ -219,7 +219,7 @@ export class ReplayedProcess implements TurnKeeper {
 }
 
 /** Does what a process did. */
-export function repeat(deeds: readonly Effect[], context: Context<unknown, unknown>): void {
+export function repeat(deeds: readonly ProcessEffect[], context: Context<unknown, unknown>): void {
   for (const effect of deeds) {
     switch (effect[0]) {
       case 'send':

@@ -10,7 +10,7 @@ import { validateAction, type Action, type Schedule, type ScheduledAction } from
 import { Simulator, type Checkpoint } from './simulator.ts';
 import type { System } from './system.ts';
 import type { Micros } from './time.ts';
-import { Trace, type Recorder, type Replay, type TraceView } from './trace.ts';
+import { Trace, type TraceRecorder, type ReplaySteps, type TraceView } from './trace.ts';
 
 export interface RunOptions<Message> {
   readonly system: System<Message>;
@@ -171,10 +171,10 @@ export class Run<Message> {
     if (this.savePoints.length > 1) this.recordedTrace.releaseOldPages(keptPages);
   }
 
-  private replay(...[from, to, write]: Parameters<Replay>): void {
+  private replay(...[from, to, write]: Parameters<ReplaySteps>): void {
     const savePoint = this.savePoints.findLast(({ checkpoint }) => checkpoint.events <= from);
     let id = savePoint?.checkpoint.events ?? 0;
-    const trace: Recorder = { beginStep: () => {}, append: (...event) => write(id++, ...event) };
+    const trace: TraceRecorder = { beginStep: () => {}, append: (...event) => write(id++, ...event) };
     const simulator = new Simulator({ ...this.options, schedule: this.schedule, trace });
     if (savePoint) simulator.restore(savePoint.checkpoint);
     while (id < to && simulator.advance());

@@ -7,7 +7,7 @@ import { timeOf } from '../../shared/contract/simulation/slowdowns.ts';
 import { namesOf, type NameOf } from './names.ts';
 import { Network, type Link, type NetworkState } from './network.ts';
 import { Node, type NodeState } from './node.ts';
-import type { Input, Pending } from './pending.ts';
+import type { PendingInput, Pending } from './pending.ts';
 import type { NodeId } from './process.ts';
 import { Random } from './random.ts';
 import { objectionTo, waitsAtNode } from './objections.ts';
@@ -16,14 +16,14 @@ import type { System } from './system.ts';
 import { ALARM, markArrived, INPUT, kindOf, MESSAGE, nodeOf, tagOf, TIMER } from './tags.ts';
 import type { Micros } from './time.ts';
 import { DISK_TIMER, isSyncTimer, Timer, type Alarm } from './timer.ts';
-import { EVENT_CODES, type Envelope, type EventId, type Recorder } from './trace.ts';
+import { EVENT_CODES, type Envelope, type EventId, type TraceRecorder } from './trace.ts';
 
 export interface SimulatorOptions<Message> {
   readonly system: System<Message>;
   readonly seed: number;
   readonly schedule?: Schedule;
   /** Receives every event. Recording has no effect on the run. */
-  readonly trace?: Recorder;
+  readonly trace?: TraceRecorder;
 }
 
 /** A copy of the simulator's whole state, from which `restore` can continue the run. */
@@ -64,7 +64,7 @@ export class Simulator<Message = unknown> {
   lastNotes: readonly unknown[] = NO_NOTES;
 
   private readonly schedule: Schedule;
-  private readonly trace: Recorder | undefined;
+  private readonly trace: TraceRecorder | undefined;
   private readonly queue = new EventQueue<Pending<Message>>();
   private readonly dropped = new Set<EventId>();
   /** The event that the current step began with. */
@@ -422,7 +422,7 @@ export class Simulator<Message = unknown> {
         break;
       case INPUT:
         if (item === START) this.start(node);
-        else this.runCommand(node, (item as Input).command, (item as Input).cause);
+        else this.runCommand(node, (item as PendingInput).command, (item as PendingInput).cause);
         break;
       default:
         if (this.isCutOff(tag, item)) this.block(item as Envelope<Message>);
@@ -623,7 +623,7 @@ export class Simulator<Message = unknown> {
       return;
     }
     this.beginStep(EVENT_CODES.command, node.id, NONE, command);
-    const item: Input = { command, cause: this.stepEvent };
+    const item: PendingInput = { command, cause: this.stepEvent };
     const tag = tagOf(node.id, INPUT);
     if (node.status === 'paused') node.setAside({ item, tag, time: this.now, order: this.order++ });
     else this.queue.push(this.now, this.order++, tag, item);
@@ -660,9 +660,9 @@ export class Simulator<Message = unknown> {
 }
 
 /** The input that starts each node for the first time. */
-const START: Input = { command: '', cause: NONE };
+const START: PendingInput = { command: '', cause: NONE };
 
-function isInput(item: Pending<unknown>): item is Input {
+function isInput(item: Pending<unknown>): item is PendingInput {
   return 'command' in item;
 }
 

@@ -1,11 +1,11 @@
 /** How the engine copies the memory of a process or a monitor, for checkpoints and for the state search. */
 
 /** The objects that another one is made of, by name. Each has a state of its own. */
-export type Parts = Readonly<Record<string, Stateful | readonly Stateful[]>>;
+export type StatefulParts = Readonly<Record<string, Stateful | readonly Stateful[]>>;
 
 type Fields = Record<string, unknown>;
 
-const NO_PARTS: Parts = {};
+const NO_PARTS: StatefulParts = {};
 
 /**
  * Keeps everything that changes in one record, `state`, and so can be captured and restored without code of its own.
@@ -18,7 +18,7 @@ export abstract class Stateful {
   abstract state: object;
 
   /** The object's parts are captured beside the fields of `state`, under these names, and restored in place. */
-  protected get parts(): Parts {
+  protected get parts(): StatefulParts {
     return NO_PARTS;
   }
 

@@ -8,19 +8,19 @@ export interface Difference {
   readonly other: unknown;
 }
 
-export interface Moment {
+export interface TracePosition {
   readonly event: TraceEvent;
   readonly step: number;
 }
 
-export interface Comparison {
+export interface TraceComparison {
   /** Number of events at the beginning that are the same. This is also the id of the first event that differs. */
   readonly common: EventId;
   /** The last complete step that is the same in both. */
   readonly commonSteps: number;
   /** The first event that differs; null if the trace ends before it. Both are null if the traces are the same. */
-  readonly one: Moment | null;
-  readonly other: Moment | null;
+  readonly one: TracePosition | null;
+  readonly other: TracePosition | null;
   /** How the two events differ, if both exist; at most MAX_DIFFERENCES. */
   readonly differences: readonly Difference[];
 }
@@ -28,7 +28,7 @@ export interface Comparison {
 export const MAX_DIFFERENCES = 16;
 
 /** Compares by value. What two forks of a run share is skipped quickly. */
-export function compareTraces(one: TraceView, other: TraceView): Comparison {
+export function compareTraces(one: TraceView, other: TraceView): TraceComparison {
   const common = countCommon(one, other);
   const left = momentOf(one, common);
   const right = momentOf(other, common);
@@ -99,7 +99,7 @@ function sameObject(one: PlainObject, other: PlainObject): boolean {
   return true;
 }
 
-function momentOf(trace: TraceView, id: EventId): Moment | null {
+function momentOf(trace: TraceView, id: EventId): TracePosition | null {
   return id < trace.length ? { event: trace.at(id), step: trace.stepOf(id) } : null;
 }
 
@@ -109,7 +109,7 @@ function wholeSteps(trace: TraceView, events: EventId): number {
 }
 
 /** The differences between two events. Payloads are only compared if the events are of the same kind. */
-export function listDifferences(one: Moment, other: Moment): Difference[] {
+export function listDifferences(one: TracePosition, other: TracePosition): Difference[] {
   const differences: Difference[] = [];
   const compare = (name: string, left: unknown, right: unknown): void => collect([name], left, right, differences);
   compare('kind', one.event.kind, other.event.kind);

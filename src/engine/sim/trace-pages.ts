@@ -15,7 +15,7 @@ export function indexInPage(id: number): number {
 
 const BYTES_PER_EVENT = 8 + 8 + 4 + 4 + 4 + 1;
 
-export class Page {
+export class TracePage {
   readonly times: Float64Array;
   /** The arrival time and the receiver of each message that is sent or duplicated. */
   readonly arrivals: Float64Array;
@@ -36,8 +36,8 @@ export class Page {
   }
 
   /** A new page with the first events of this one. */
-  copy(events: number): Page {
-    const page = new Page();
+  copy(events: number): TracePage {
+    const page = new TracePage();
     page.times.set(this.times.subarray(0, events));
     page.arrivals.set(this.arrivals.subarray(0, events));
     page.targets.set(this.targets.subarray(0, events));
@@ -52,7 +52,7 @@ export class Page {
 /** A page's place in the traces that share it. */
 export interface PageSlot {
   /** The page; undefined once it has been released to save memory. */
-  page: Page | undefined;
+  page: TracePage | undefined;
   /** The time of its first event. */
   readonly time: number;
 }

@@ -8,7 +8,7 @@
 import { UserError } from '../../shared/util/user-error.ts';
 import type { NodeId } from './process.ts';
 import type { Micros } from './time.ts';
-import { Page, pageOf, indexInPage, PAGE_SIZE, type PageSlot } from './trace-pages.ts';
+import { TracePage, pageOf, indexInPage, PAGE_SIZE, type PageSlot } from './trace-pages.ts';
 
 /** The kinds of events, with the code that a trace stores for each. */
 export const EVENT_CODES = {
@@ -157,7 +157,7 @@ export function isOfMessage(kind: EventKind): boolean {
 }
 
 /** Receives a simulator's events as they happen. */
-export interface Recorder {
+export interface TraceRecorder {
   /** The next event begins a step. */
   beginStep(): void;
   /** @param code one of EVENT_CODES; node and cause are -1 for none */
@@ -165,10 +165,10 @@ export interface Recorder {
 }
 
 /** Takes a run's steps again, at least those with these events, and hands each event to `write` with its id. */
-export type Replay = (
+export type ReplaySteps = (
   from: EventId,
   to: EventId,
-  write: (id: EventId, ...event: Parameters<Recorder['append']>) => void,
+  write: (id: EventId, ...event: Parameters<TraceRecorder['append']>) => void,
 ) => void;
 
 const ROUTINE: ReadonlySet<number> = new Set([EVENT_CODES.start, EVENT_CODES.timer, EVENT_CODES.sync]);
@@ -178,12 +178,12 @@ const KEPT_PAGES = 128;
 /** Reading released pages in order brings back this many at a time, because each replay starts at a checkpoint. */
 const READ_AHEAD = 32;
 
-export class Trace implements TraceView, Recorder {
+export class Trace implements TraceView, TraceRecorder {
   private count = 0;
   private stepCount = 0;
   private slots: PageSlot[] = [];
   /** The page that new events go to. */
-  private page = new Page();
+  private page = new TracePage();
   /** The first event of each step, in pages that forks share. */
   private firsts: Int32Array[] = [];
   /** For each delayed message, the events that delayed it, in order. */
@@ -192,13 +192,13 @@ export class Trace implements TraceView, Recorder {
   private notes: Noted<unknown>[] = [];
   private inputs: TraceEvent[] = [];
   private indexed = 0;
-  private readonly replay: Replay | undefined;
+  private readonly replay: ReplaySteps | undefined;
   /** The number of pages at the beginning that were released, and those of them that are back, oldest first. */
   private released = 0;
   private reloaded: PageSlot[] = [];
 
   /** @param replay lets the trace release old pages */
-  constructor(replay?: Replay) {
+  constructor(replay?: ReplaySteps) {
     this.replay = replay;
   }
 
@@ -338,21 +338,21 @@ export class Trace implements TraceView, Recorder {
 
   private turnPage(time: Micros): void {
     // The first page already exists.
-    if (this.slots.length > 0) this.page = new Page();
+    if (this.slots.length > 0) this.page = new TracePage();
     this.slots.push({ page: this.page, time });
   }
 
-  private pageWith(id: EventId): Page {
+  private pageWith(id: EventId): TracePage {
     if (!Number.isInteger(id) || id < 0 || id >= this.count) {
       throw new UserError(`There is no event ${id}: the trace has events 0 to ${this.count - 1}.`);
     }
     return this.slots[pageOf(id)]!.page ?? this.reload(pageOf(id));
   }
 
-  private reload(first: number): Page {
+  private reload(first: number): TracePage {
     const isInOrder = first > 0 && this.reloaded.at(-1) === this.slots[first - 1];
     const slots = this.slots.slice(first, Math.min(first + (isInOrder ? READ_AHEAD : 1), pageOf(this.count)));
-    const pages = slots.map(() => new Page());
+    const pages = slots.map(() => new TracePage());
     this.replay!(first * PAGE_SIZE, (first + pages.length) * PAGE_SIZE, (id, ...event) => {
       const page = pages[pageOf(id) - first];
       if (page) write(page, indexInPage(id), ...event);
@@ -386,7 +386,7 @@ export class Trace implements TraceView, Recorder {
     );
   }
 
-  private payloadOf(id: EventId, page: Page, index: number): unknown {
+  private payloadOf(id: EventId, page: TracePage, index: number): unknown {
     switch (KEPT_OF_MESSAGE[page.codes[index]!]) {
       case KEEPS_WAY:
         return this.envelope(id, page, index);
@@ -405,7 +405,7 @@ export class Trace implements TraceView, Recorder {
     return last === undefined ? envelope : { ...envelope, arrivesAt: this.pageWith(last).arrivals[indexInPage(last)]! };
   }
 
-  private envelope(id: EventId, page: Page, index: number): Envelope {
+  private envelope(id: EventId, page: TracePage, index: number): Envelope {
     return {
       id,
       from: page.nodes[index]!,
@@ -417,7 +417,7 @@ export class Trace implements TraceView, Recorder {
   }
 
   /** A duplicate can be made long after the original was sent, and even from another duplicate. */
-  private sentAt(page: Page, index: number): Micros {
+  private sentAt(page: TracePage, index: number): Micros {
     if (page.codes[index] !== EVENT_CODES.duplicate) return page.times[index]!;
     const original = page.causes[index]!;
     return this.sentAt(this.pageWith(original), indexInPage(original));
@@ -425,7 +425,7 @@ export class Trace implements TraceView, Recorder {
 }
 
 function write(
-  page: Page,
+  page: TracePage,
   index: number,
   time: Micros,
   code: number,

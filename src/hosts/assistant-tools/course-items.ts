@@ -1,6 +1,6 @@
 /** Finds the course's scenes and questions by the names that assistants use. */
 import { UserError } from '../../shared/util/user-error.ts';
-import type { Entry } from '../../course/pack/search/entries.ts';
+import type { SearchEntry } from '../../course/pack/search/entries.ts';
 import type { SearchIndex } from '../../course/pack/search/search.ts';
 
 export interface CourseItem {
@@ -28,7 +28,7 @@ export function findItem<Item extends CourseItem>(name: string, items: readonly 
  */
 export function searchItems<Item extends CourseItem>(
   query: string,
-  kind: Entry['kind'],
+  kind: SearchEntry['kind'],
   items: readonly Item[],
   index: SearchIndex,
 ): readonly Item[] {

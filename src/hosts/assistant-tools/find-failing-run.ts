@@ -12,10 +12,10 @@ import {
   WHOLE,
   type BatchResult,
   type Seeds,
-  type Tally,
+  type BatchTally,
 } from '../../simulation/scenario/batch.ts';
 import { collectFindings, type PointTally } from '../../simulation/scenario/findings.ts';
-import type { Trial } from '../../simulation/scenario/trial.ts';
+import type { ScenarioTrial } from '../../simulation/scenario/trial.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
 import { formatCount } from '../../simulation/catalog/kit/format.ts';
 import { DesignText, linkLines, read, ScenarioText, storyLine, TIME_IS_UP, withPool } from './scenarios.ts';
@@ -91,8 +91,8 @@ function tellNone(scene: Scene, tallies: readonly PointTally[], isTimeUp: boolea
 async function tellFailing(
   pool: WorkerPool,
   scene: Scene,
-  { seed, failures }: Trial,
-  { done }: Tally,
+  { seed, failures }: ScenarioTrial,
+  { done }: BatchTally,
   means: Means,
 ): Promise<readonly string[]> {
   means.onProgress?.('Shrinking the failing run');
@@ -127,9 +127,9 @@ function isMeant({ kind }: SceneFailure, { claims }: Scene): boolean {
 
 interface Found {
   /** The tally of all runs so far. */
-  readonly tally: Tally;
+  readonly tally: BatchTally;
   /** The failing run with the lowest seed. */
-  readonly trial: Trial | undefined;
+  readonly trial: ScenarioTrial | undefined;
 }
 
 async function search(pool: WorkerPool, scene: Scene, { first, last }: Seeds, means: Means): Promise<Found> {

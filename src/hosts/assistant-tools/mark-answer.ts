@@ -5,7 +5,7 @@ import type { Answer, Feedback } from '../../shared/contract/course/questions.ts
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Question } from '../../course/pack/model.ts';
 import { judge, loadJudge } from '../vscode/panels/questions/judge.ts';
-import { optionsIn, findQuizQuestion, questionsIn, type Option } from './quiz.ts';
+import { optionsIn, findQuizQuestion, questionsIn, type QuizOption } from './quiz.ts';
 import { defineTool } from './tool.ts';
 
 const HEADLINES = {
@@ -47,7 +47,7 @@ export const markAnswer = defineTool({
  * Parses a text as the answer to a question.
  * @throws UserError for a question with options, if the text isn't a list of their letters
  */
-function parseAnswer({ kind }: Question, options: readonly Option[], text: string): Answer {
+function parseAnswer({ kind }: Question, options: readonly QuizOption[], text: string): Answer {
   if (options.length === 0) return { kind: kind === 'number' ? 'number' : 'text', text };
   const letters = text.toUpperCase().match(/[\p{L}\p{N}]+/gu) ?? [];
   const answerIndexes = letters
@@ -68,7 +68,7 @@ function verdictOf({ correct, missing }: Feedback): Verdict {
   return missing === undefined ? 'wrong' : 'partly right';
 }
 
-function tellFeedback(question: Question, options: readonly Option[], feedback: Feedback): readonly string[] {
+function tellFeedback(question: Question, options: readonly QuizOption[], feedback: Feedback): readonly string[] {
   const { optionNotes, order, number, rubric, wrongNumbers } = feedback;
   const followUps = followUpsOf(question).map(({ question: ask, answer }) =>
     answer === '' ? ask : `${ask} A good answer: ${answer.trim()}`,

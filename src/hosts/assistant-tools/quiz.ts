@@ -9,7 +9,7 @@ export interface QuizQuestion extends CourseItem {
   readonly question: Question;
 }
 
-export interface Option {
+export interface QuizOption {
   readonly letter: string;
   /** The index by which an answer refers to the option. */
   readonly answerIndex: number;
@@ -44,7 +44,7 @@ export function findQuizQuestion(name: string, all: readonly QuizQuestion[]): Qu
 }
 
 /** Lists a question's options in the order in which they are shown. */
-export function optionsIn(question: Question): readonly Option[] {
+export function optionsIn(question: Question): readonly QuizOption[] {
   const texts = optionsOf(question);
   return questionView(question, 'new', LEARNER).shown.map((answerIndex, index) => ({
     letter: String.fromCodePoint('A'.codePointAt(0)! + index),

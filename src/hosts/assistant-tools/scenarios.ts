@@ -7,7 +7,7 @@ import { encodeRunLink } from '../../simulation/workers/run-link.ts';
 import { compile } from '../../simulation/scenario/compile/compile.ts';
 import type { StoryLine } from '../../simulation/scenario/failing/story.ts';
 import { describeProblem, type Problem } from '../../simulation/scenario/problem.ts';
-import type { Account } from '../../simulation/scenario/account.ts';
+import type { ScenarioAccount } from '../../simulation/scenario/account.ts';
 import { formatCount, formatTime } from '../../simulation/catalog/kit/format.ts';
 import { programNamedBy } from '../../simulation/catalog/own-simulations.ts';
 import type { StoredRun } from '../../simulation/sessions/stored-run.ts';
@@ -113,7 +113,7 @@ export function linkLines(run: StoredRun, { linkBase }: Means): readonly string[
  * @param story lines to put between the events
  */
 export function accountLines(
-  { events, nodes, stored }: Account,
+  { events, nodes, stored }: ScenarioAccount,
   heading: string,
   means: Means,
   story: readonly StoryLine[] = [],

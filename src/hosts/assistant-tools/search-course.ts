@@ -1,6 +1,6 @@
 /** Finds the course's texts about a subject. */
 import * as v from 'valibot';
-import type { Entry } from '../../course/pack/search/entries.ts';
+import type { SearchEntry } from '../../course/pack/search/entries.ts';
 import type { Hit } from '../../course/pack/search/search.ts';
 import { defineTool } from './tool.ts';
 
@@ -11,7 +11,7 @@ const LONGEST_TEXT = 1_500;
 /** The best hits are given in full, the others with an excerpt. */
 const IN_FULL = 3;
 
-const KINDS: Readonly<Record<Entry['kind'], string>> = {
+const KINDS: Readonly<Record<SearchEntry['kind'], string>> = {
   term: 'Term',
   lesson: 'Lesson',
   simulation: 'Simulation',

@@ -20,21 +20,21 @@ export interface Tool {
   readonly runsScenarios?: true;
   /** The JSON schema of the tool's input. */
   readonly inputSchema: Readonly<Record<string, unknown>>;
-  /** The JSON schema of `Answer.structured`, for a tool that gives a verdict. */
+  /** The JSON schema of `ToolResult.structured`, for a tool that gives a verdict. */
   readonly outputSchema?: Readonly<Record<string, unknown>>;
   /** Runs the tool. The promise rejects only if the call is cancelled. */
-  call(input: unknown, means: Means, signal: AbortSignal): Promise<Answer>;
+  call(input: unknown, means: Means, signal: AbortSignal): Promise<ToolResult>;
 }
 
-export interface Answer {
+export interface ToolResult {
   readonly text: string;
   /** Whether the text describes a mistake in the input, and what to write instead. */
   readonly isError: boolean;
   /** The verdict as data. Some clients show a model this instead of the text, so it has the text as well. */
-  readonly structured?: Judged;
+  readonly structured?: JudgedDesign;
 }
 
-export interface Judged<Verdict extends string = string> {
+export interface JudgedDesign<Verdict extends string = string> {
   readonly verdict: Verdict;
   readonly report: string;
 }
@@ -66,7 +66,7 @@ export interface Means {
 export const SCREEN_PARTS = ['test', 'counterexample', 'run'] as const;
 export type ScreenPart = (typeof SCREEN_PARTS)[number];
 
-type Outcome<Verdict extends string> = [Verdict] extends [never] ? string : Judged<Verdict>;
+type Outcome<Verdict extends string> = [Verdict] extends [never] ? string : JudgedDesign<Verdict>;
 
 interface Definition<Schema extends v.GenericSchema, Verdict extends string> extends Pick<
   Tool,
@@ -94,7 +94,7 @@ export function defineTool<Schema extends v.GenericSchema, const Verdict extends
       try {
         const parsed = v.safeParse(schema, input);
         if (!parsed.success) throw new UserError(parsed.issues.map(describeIssue).join('\n'));
-        const outcome: string | Judged = await run(parsed.output, means, signal);
+        const outcome: string | JudgedDesign = await run(parsed.output, means, signal);
         signal.throwIfAborted();
         return typeof outcome === 'string'
           ? { text: outcome, isError: false }

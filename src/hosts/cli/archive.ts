@@ -5,7 +5,7 @@ import { unzipSync, type Unzipped, type UnzipFileFilter } from 'fflate';
 import { unpackTar, type ParsedTarEntryWithData, type TarHeader } from 'modern-tar';
 import { decode } from '../../shared/util/decode.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { FileTooLarge, type Entry, type PackFiles } from '../../course/pack/files/files.ts';
+import { FileTooLarge, type FolderEntry, type PackFiles } from '../../course/pack/files/files.ts';
 
 const MEGABYTE = 1024 * 1024;
 /** The most that an archive may unpack to in memory. */
@@ -94,7 +94,7 @@ export function zipFiles(name: string, bytes: Uint8Array, most = LARGEST_ARCHIVE
 /** An entry of an archive. */
 interface Member {
   readonly storedAs: string;
-  readonly kind: Entry['kind'];
+  readonly kind: FolderEntry['kind'];
   /** The entry's unpacked size in bytes. */
   readonly size: number;
   readonly modifiedAt: number | undefined;
@@ -102,7 +102,7 @@ interface Member {
 }
 
 function indexMembers(name: string, members: readonly Member[], most: number): DatedFiles {
-  const folders = new Map<string, Map<string, Entry>>([['', new Map()]]);
+  const folders = new Map<string, Map<string, FolderEntry>>([['', new Map()]]);
   const files = new Map<string, Member>();
   let size = 0;
   for (const member of members) {
@@ -135,7 +135,7 @@ function indexMembers(name: string, members: readonly Member[], most: number): D
   };
 }
 
-const TAR_KINDS: Readonly<Record<string, Entry['kind']>> = {
+const TAR_KINDS: Readonly<Record<string, FolderEntry['kind']>> = {
   file: 'file',
   link: 'file',
   directory: 'folder',

@@ -10,7 +10,7 @@ import { HISTORY_FORMATS } from '../../engine/check/import/formats.ts';
 import { WORKLOADS } from '../../engine/check/import/workloads.ts';
 import { LEVEL_NAMES } from '../../engine/check/transactions/levels.ts';
 import type { HistoryVerdict } from '../../simulation/histories/finding.ts';
-import type { Hint } from '../../simulation/histories/hints.ts';
+import type { HistoryHint } from '../../simulation/histories/hints.ts';
 import { CONSISTENCIES, judgeHistory, type JudgeOptions } from '../../simulation/histories/judge.ts';
 import { OBJECT_CONSISTENCIES } from '../../simulation/histories/objects.ts';
 import { MAX_TRANSACTIONS } from '../../simulation/histories/transactions.ts';
@@ -71,7 +71,7 @@ export function checkHistory(args: readonly string[], readText: (file: string) =
 
 const OPTION_OF_HINT = { initial: '--initial', failedCas: '--failed-cas', model: '--model' } as const;
 
-function adviceOf({ finding, option, value }: Hint): string {
+function adviceOf({ finding, option, value }: HistoryHint): string {
   return `${finding}: add ${OPTION_OF_HINT[option]} ${option === 'initial' ? JSON.stringify(value) : String(value)}.`;
 }
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { counted } from '../../shared/util/numbers.ts';
 import { checkPack, type CheckOptions } from '../../authoring/check/check-pack.ts';
-import { findPart, type Part } from '../../authoring/check/part.ts';
+import { findPart, type CheckedPart } from '../../authoring/check/part.ts';
 import { takeInventory } from '../../course/pack/files/inventory.ts';
 import { findPackFolders, nodeFiles } from '../../course/pack/files/node-files.ts';
 import { loadBuiltIn } from '../../course/pack/loading/pack-index.ts';
@@ -87,7 +87,7 @@ export async function checkPacks(args: readonly string[], context: CommandContex
 async function listChecks(
   folder: string,
   ids: readonly string[] | undefined,
-): Promise<readonly { readonly root: string; readonly only?: Part }[]> {
+): Promise<readonly { readonly root: string; readonly only?: CheckedPart }[]> {
   const roots = await findPackFolders(folder);
   if (!ids) return roots.map((root) => ({ root }));
   const [root, ...others] = roots;

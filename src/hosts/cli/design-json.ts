@@ -1,5 +1,5 @@
 /** What `dsim design --json` prints: the report as data, without the runs behind it. */
-import type { Breaks, Comparison, Overview, Row } from '../../design/report/answers.ts';
+import type { Breaks, Comparison, Overview, ReportRow } from '../../design/report/answers.ts';
 import { findCaveats, headlineOf } from '../../design/report/caveats.ts';
 import { computeCapacity } from '../../design/report/capacity/capacity.ts';
 import type { CapacityReport } from '../../design/report/capacity/report.ts';
@@ -69,7 +69,7 @@ function readingOf({ name, text, reading: { boxes, arrows, doubts, problems } }:
   };
 }
 
-function rowOf({ replay: _, links: __, ...row }: Row) {
+function rowOf({ replay: _, links: __, ...row }: ReportRow) {
   return row;
 }
 

@@ -5,7 +5,7 @@ import {
   tellOtherBreaches,
   type FlowReport,
   type FlowVerdict,
-  type Story,
+  type FlowStory,
 } from '../../shared/contract/flow/report.ts';
 import type { CommandContext } from './command-context.ts';
 
@@ -43,7 +43,7 @@ export function tellFlow(report: FlowReport): string {
   return [...lines, ...cause, ...details, ...tellOtherBreaches(report), ...tellFaultResults(report)].join('\n');
 }
 
-function tellStory({ lanes, rows }: Story): readonly string[] {
+function tellStory({ lanes, rows }: FlowStory): readonly string[] {
   const ways = rows.map(({ from, to }) => (from === to ? lanes[from]! : `${lanes[from]} → ${lanes[to]}`));
   const whoWidth = Math.max(...rows.map(({ who }) => who.length));
   const wayWidth = Math.max(...ways.map((way) => way.length));

@@ -9,12 +9,12 @@ import { INTERRUPTED, type CommandContext } from './command-context.ts';
 import { findDesignQuestion } from './design-question.ts';
 import { UsageError } from './usage-error.ts';
 
-export interface Drawn {
+export interface DrawingText {
   readonly name: string;
   readonly text: string;
 }
 
-export interface JudgeOptions {
+export interface JudgeDesignOptions {
   readonly question: string;
   readonly pack?: string | undefined;
   /** The values of `--answer`, each of the form `ID=OPTION`. */
@@ -32,8 +32,8 @@ const EXIT_CODES = { sound: 0, flawed: 1, open: 3 } as const;
  * @returns the exit code of the worst drawing
  */
 export async function judgeDrawings(
-  drawings: readonly Drawn[],
-  options: JudgeOptions,
+  drawings: readonly DrawingText[],
+  options: JudgeDesignOptions,
   context: CommandContext,
 ): Promise<number> {
   const question = await findDesignQuestion(options.question, options.pack ?? context.builtInPack);
@@ -42,7 +42,7 @@ export async function judgeDrawings(
   const given = Object.fromEntries((options.answer ?? []).map(parseAnswer));
   const answers = test ? answersFor(test, given) : given;
   const approaches = approachesFrom(answers, checks);
-  const assessed: (Drawn & { readonly assessment: Assessment })[] = [];
+  const assessed: (DrawingText & { readonly assessment: Assessment })[] = [];
   const pool = await context.pool([], 1);
   const forget = context.onInterrupt(() => pool.stop());
   try {

@@ -14,7 +14,7 @@ import { failureText } from '../../course/grader/story.ts';
 import type { CaseResult, GradeEvent } from '../../course/grader/verdict.ts';
 import { ON_SLOW_MACHINE, parseArguments, parseTimeLimitFactor } from './arguments.ts';
 import { findExercise, type Exercise } from './grade/exercise.ts';
-import { readCopy, type Code } from './grade/submissions.ts';
+import { readCopy, type SubmittedCode } from './grade/submissions.ts';
 import { INTERRUPTED, NOT_GRADED, type CommandContext } from './command-context.ts';
 import { complainOfSlow } from './slow-loading.ts';
 import { UsageError } from './usage-error.ts';
@@ -106,7 +106,7 @@ function parseSeed(text: string | undefined): number | undefined {
 }
 
 /** @throws UsageError */
-async function readCode(folder: string, exercise: Exercise): Promise<Code> {
+async function readCode(folder: string, exercise: Exercise): Promise<SubmittedCode> {
   const files = nodeFiles(folder);
   if (existsSync(path.join(folder, OWN_LANGUAGE_FILE))) {
     const language = parseOwnLanguage(await readText(files, OWN_LANGUAGE_FILE, LARGEST_FILE));

@@ -3,11 +3,11 @@
  * fast for long texts, and mistakes elsewhere don't matter.
  */
 import { analyse } from '../../simulation/scenario/compile/compile.ts';
-import type { Token } from '../../simulation/scenario/language/messages.ts';
+import type { ParsedToken } from '../../simulation/scenario/language/messages.ts';
 import { parse } from '../../simulation/scenario/language/parser.ts';
 import { dsim, missingTokens } from '../../simulation/scenario/language/services.ts';
 import { splitIntoParts, withoutLine } from '../../simulation/scenario/language/parts.ts';
-import type { Origin } from '../../simulation/scenario/origin.ts';
+import type { ScenarioOrigin } from '../../simulation/scenario/origin.ts';
 import { eventsOf, type Setting } from '../../simulation/scenario/setting.ts';
 import { predictNextTokens, type Expectation } from './expectations.ts';
 import { nameIn } from './vocabulary.ts';
@@ -17,16 +17,16 @@ export interface Cursor {
   readonly start: number;
   readonly expectations: readonly Expectation[];
   /** The tokens of the surrounding part, before the word. */
-  readonly tokens: readonly Token[];
+  readonly tokens: readonly ParsedToken[];
   readonly setting: Setting | undefined;
   /** The names that the text defines for this position, without those of the system's nodes. */
   readonly names: readonly string[];
 }
 
 /** Describes the place of the cursor in a scenario; undefined inside comments and quoted text. */
-export function analyzeCursor(text: string, offset: number, origin: Origin = {}): Cursor | undefined {
+export function analyzeCursor(text: string, offset: number, origin: ScenarioOrigin = {}): Cursor | undefined {
   const { tokens, hidden, errors } = dsim.parser.Lexer.tokenize(text);
-  const isInside = ({ startOffset, image }: Token) => startOffset < offset && offset < startOffset + image.length;
+  const isInside = ({ startOffset, image }: ParsedToken) => startOffset < offset && offset < startOffset + image.length;
   const isComment = hidden.some(
     (token) =>
       token.image.startsWith('//') && token.startOffset < offset && offset <= token.startOffset + token.image.length,
@@ -60,7 +60,7 @@ export function analyzeCursor(text: string, offset: number, origin: Origin = {})
 const HEADER = missingTokens('scenario ""');
 
 /** In a long schedule, only the current entry counts, because entries don't depend on each other. */
-function partBefore(tokens: readonly Token[]): readonly Token[] {
+function partBefore(tokens: readonly ParsedToken[]): readonly ParsedToken[] {
   if (tokens[0]?.image !== 'schedule') return tokens;
   const entry = tokens.findLastIndex(
     ({ image }, index) => index > 1 && image === 'at' && tokens[index + 1]?.tokenType.name === 'DURATION',
@@ -69,7 +69,7 @@ function partBefore(tokens: readonly Token[]): readonly Token[] {
 }
 
 /** Skips unreadable lines. If the first line is unreadable, it assumes that a block begins there. */
-function expectationsAfter(part: readonly Token[], before: readonly Token[]): readonly Expectation[] {
+function expectationsAfter(part: readonly ParsedToken[], before: readonly ParsedToken[]): readonly Expectation[] {
   for (let left = part; ;) {
     const { read, next } = predictNextTokens([...before, ...left]);
     const stop = read - before.length;
@@ -88,7 +88,7 @@ function expectationsAfter(part: readonly Token[], before: readonly Token[]): re
 const BLOCK = missingTokens('scenario "" at 0s {');
 
 /** The position at which tokens become unreadable. */
-function findUnreadableOffset(tokens: readonly Token[], before: readonly Token[]): number {
+function findUnreadableOffset(tokens: readonly ParsedToken[], before: readonly ParsedToken[]): number {
   return tokens[predictNextTokens([...before, ...tokens]).read - before.length]?.startOffset ?? Infinity;
 }
 
@@ -101,7 +101,7 @@ export function forgetSettings(): void {
   settings.clear();
 }
 
-function settingOfText(text: string, tokens: readonly Token[], origin: Origin): Setting | undefined {
+function settingOfText(text: string, tokens: readonly ParsedToken[], origin: ScenarioOrigin): Setting | undefined {
   const parts = splitIntoParts(tokens);
   const system = parts.find(([head]) => head?.image === 'system');
   if (!system) return undefined;
@@ -116,17 +116,17 @@ function settingOfText(text: string, tokens: readonly Token[], origin: Origin): 
   return settings.get(key);
 }
 
-function sourceOf(tokens: readonly Token[], text: string): string {
+function sourceOf(tokens: readonly ParsedToken[], text: string): string {
   const [first, last] = [tokens[0], tokens.at(-1)];
   return first && last ? text.slice(first.startOffset, last.startOffset + last.image.length) : '';
 }
 
-function parseSetting(system: string, origin: Origin): Setting | undefined {
+function parseSetting(system: string, origin: ScenarioOrigin): Setting | undefined {
   return analyse(parse(`scenario ""\n${system}`), origin).setting;
 }
 
 /** Groups are valid everywhere except in earlier groups. Names given by statements are valid from there on. */
-function namesBefore(part: readonly Token[], parts: readonly (readonly Token[])[]): readonly string[] {
+function namesBefore(part: readonly ParsedToken[], parts: readonly (readonly ParsedToken[])[]): readonly string[] {
   const isGroup = part[0]?.image === 'group';
   const groups = parts
     .filter(([head]) => head?.image === 'group' && !(isGroup && head.startOffset >= part[0]!.startOffset))

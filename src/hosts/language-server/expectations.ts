@@ -4,7 +4,7 @@
  * may follow.
  */
 import { GrammarAST } from 'langium';
-import type { Token } from '../../simulation/scenario/language/messages.ts';
+import type { ParsedToken } from '../../simulation/scenario/language/messages.ts';
 import { dsim } from '../../simulation/scenario/language/services.ts';
 
 export interface Expectation {
@@ -153,7 +153,7 @@ export interface Expected {
  * What the grammar allows after these tokens.
  * @param tokens a text's tokens, from its beginning
  */
-export function predictNextTokens(tokens: readonly Token[]): Expected {
+export function predictNextTokens(tokens: readonly ParsedToken[]): Expected {
   bottom.clear();
   let now = closure([{ state: entry.start, stack: undefined, rule: entry.name }]);
   for (const [index, { tokenType }] of tokens.entries()) {

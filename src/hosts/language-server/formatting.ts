@@ -12,7 +12,7 @@ import { parsedOf } from './analysis.ts';
 import { layOut } from './layout.ts';
 import { rangeOf } from './validation.ts';
 
-export class Layout implements Formatter {
+export class ScenarioLayout implements Formatter {
   readonly formatOnTypeOptions = undefined;
 
   formatDocument(document: LangiumDocument, { options }: DocumentFormattingParams): TextEdit[] {

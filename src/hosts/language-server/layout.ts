@@ -13,7 +13,7 @@ import {
   isStatement,
   type Scenario,
 } from '../../simulation/scenario/language/generated/ast.ts';
-import type { Token } from '../../simulation/scenario/language/messages.ts';
+import type { ParsedToken } from '../../simulation/scenario/language/messages.ts';
 import { dsim } from '../../simulation/scenario/language/services.ts';
 import type { Fix } from '../../simulation/scenario/problem.ts';
 
@@ -38,7 +38,7 @@ export function layOut(text: string, scenario: Scenario, indent: string): readon
 type Beginning = 'part' | 'item' | 'end' | 'parameter';
 
 interface Place {
-  readonly token: Token;
+  readonly token: ParsedToken;
   readonly isComment: boolean;
   /**
    * The construct that begins here; for a comment, the one that begins after it. Undefined in the middle of a
@@ -95,7 +95,7 @@ function beginningsIn(scenario: Scenario): ReadonlyMap<number, Beginning> {
 }
 
 function beginningAt(
-  { startOffset, tokenType }: Token,
+  { startOffset, tokenType }: ParsedToken,
   beginnings: ReadonlyMap<number, Beginning>,
 ): Beginning | undefined {
   if (tokenType.name === '}') return 'end';
@@ -104,9 +104,9 @@ function beginningAt(
 }
 
 /** Maps each opening brace to the line of the closing one. */
-function linesOfEnds(tokens: readonly Token[]): ReadonlyMap<Token, number> {
-  const lines = new Map<Token, number>();
-  const open: Token[] = [];
+function linesOfEnds(tokens: readonly ParsedToken[]): ReadonlyMap<ParsedToken, number> {
+  const lines = new Map<ParsedToken, number>();
+  const open: ParsedToken[] = [];
   for (const token of tokens) {
     if (token.image === '{') open.push(token);
     else if (token.image === '}' && open.length > 0) lines.set(open.pop()!, token.startLine ?? 0);
@@ -128,7 +128,7 @@ function gapBetween(before: Place, place: Place, lineBreak: string, indent: stri
   return lineBreak.repeat(isApart ? 2 : 1) + indent.repeat(begins === undefined ? depth + 1 : depth);
 }
 
-function spaceBetween({ image: before, tokenType }: Token, { image }: Token): string {
+function spaceBetween({ image: before, tokenType }: ParsedToken, { image }: ParsedToken): string {
   if ([',', ':', ')', '..'].includes(image) || before === '(' || before === '..') return '';
   // The bracket of a latency: `normal(mean 10ms, deviation 2ms)`.
   const isLatency = image === '(' && (tokenType.name === 'WORD' || before === 'mixture' || before === 'measured');

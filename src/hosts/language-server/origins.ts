@@ -3,7 +3,7 @@ import type { URI } from 'langium';
 import { besideFile } from '../../course/pack/files/files-beside.ts';
 import { isOnDisk } from '../../shared/os/platform.ts';
 import { FetchedFiles, type BesideParams } from '../../simulation/scenario/fetched-files.ts';
-import type { Origin } from '../../simulation/scenario/origin.ts';
+import type { ScenarioOrigin } from '../../simulation/scenario/origin.ts';
 
 let editor: { fetchFile: (file: BesideParams) => Promise<string>; onArrived: () => void } | undefined;
 
@@ -23,7 +23,7 @@ export function forgetFetched(): void {
   fetched.clear();
 }
 
-export function originOf(uri: URI): Origin {
+export function originOf(uri: URI): ScenarioOrigin {
   if (isOnDisk(uri)) return besideFile(uri.fsPath);
   const near = uri.fsPath;
   if (!editor || uri.scheme === 'untitled') return { near };

@@ -5,7 +5,7 @@ import { SymbolKind, type DocumentSymbol } from 'vscode-languageserver';
 import * as ast from '../../simulation/scenario/language/generated/ast.ts';
 import { nameIn } from './vocabulary.ts';
 
-export class Outline implements DocumentSymbolProvider {
+export class ScenarioOutline implements DocumentSymbolProvider {
   getSymbols({ parseResult }: LangiumDocument): DocumentSymbol[] {
     const scenario = parseResult.value as ast.Scenario;
     return scenario.parts.flatMap(symbolOf);

@@ -14,11 +14,11 @@ import { dsim } from '../../simulation/scenario/language/services.ts';
 import { parseDocument } from './analysis.ts';
 import { Completion } from './completion.ts';
 import { DocumentFactory, Updates } from './documents.ts';
-import { Layout } from './formatting.ts';
+import { ScenarioLayout } from './formatting.ts';
 import { HoverText } from './hover.ts';
 import { NothingToLink, noReferences, noScopes } from './linking.ts';
 import { NameReferences, Renaming } from './names.ts';
-import { Folding, Outline } from './outline.ts';
+import { Folding, ScenarioOutline } from './outline.ts';
 import { QuickFixes } from './quick-fixes.ts';
 import { Colors } from './semantic-tokens.ts';
 import { Validator } from './validation.ts';
@@ -50,11 +50,11 @@ const languageModule: Module<LangiumServices, PartialLangiumServices> = {
   lsp: {
     CompletionProvider: () => new Completion(),
     HoverProvider: () => new HoverText(),
-    DocumentSymbolProvider: () => new Outline(),
+    DocumentSymbolProvider: () => new ScenarioOutline(),
     FoldingRangeProvider: (services) => new Folding(services),
     RenameProvider: (services) => new Renaming(services),
     CodeActionProvider: () => new QuickFixes(),
-    Formatter: () => new Layout(),
+    Formatter: () => new ScenarioLayout(),
     SemanticTokenProvider: (services) => new Colors(services),
   },
 };

@@ -2,7 +2,8 @@
 import type { Cancellation, DocumentValidator, LangiumDocument, ValidationOptions } from 'langium';
 import { DiagnosticSeverity, Range, type Diagnostic } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
-import type { Problem, Span } from '../../simulation/scenario/problem.ts';
+import type { TextSpan } from '../../shared/util/text-positions.ts';
+import type { Problem } from '../../simulation/scenario/problem.ts';
 import { analysisOf, parsedOf } from './analysis.ts';
 import { pauseBeforeCheck } from './documents.ts';
 import { missingProgram } from './programs.ts';
@@ -36,6 +37,6 @@ export function diagnosticOf({ severity, message, ...span }: RatedProblem, docum
   return { range: rangeOf(span, document), message, severity, source: 'Distributed Systems Mastery' };
 }
 
-export function rangeOf({ start, end }: Span, document: TextDocument): Range {
+export function rangeOf({ start, end }: TextSpan, document: TextDocument): Range {
   return Range.create(document.positionAt(start), document.positionAt(end));
 }

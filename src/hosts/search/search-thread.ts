@@ -2,7 +2,7 @@
 import type { SearchOrder, SearchProgress } from '../../shared/contract/simulation/search.ts';
 import type { Values } from '../../simulation/catalog/kit/definition.ts';
 import type { SavedSession } from '../../simulation/catalog/saved.ts';
-import type { SearchReport } from '../../simulation/sessions/search/report.ts';
+import type { SessionSearchReport } from '../../simulation/sessions/search/report.ts';
 import { startWork, type WorkThread } from '../threads/work-thread.ts';
 
 export interface SearchInput {
@@ -12,7 +12,7 @@ export interface SearchInput {
 }
 
 export interface SearchEnded {
-  readonly report: SearchReport;
+  readonly report: SessionSearchReport;
   /** The run with the violation, if the search found one. */
   readonly found: SavedSession | null;
   readonly progress: SearchProgress;

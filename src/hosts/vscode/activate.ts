@@ -67,7 +67,7 @@ export interface ExtensionParts {
 }
 
 /** The part of VS Code's context that the extension uses. */
-export type Context = Pick<
+export type ActivationContext = Pick<
   vscode.ExtensionContext,
   | 'extensionUri'
   | 'extensionPath'
@@ -79,7 +79,7 @@ export type Context = Pick<
   | 'subscriptions'
 >;
 
-export function activateExtension(host: VsCode, context: Context): ExtensionParts {
+export function activateExtension(host: VsCode, context: ActivationContext): ExtensionParts {
   const vscode = withPlainMessages(host);
   const disposables = new Disposables();
   context.subscriptions.push(disposables);

@@ -7,7 +7,7 @@ import { stepWith } from '../../course/progress/steps.ts';
 import { setLessonDone } from '../../course/progress/lessons.ts';
 import { setItemDone } from '../../course/progress/progress.ts';
 import type { Hit } from '../../course/pack/search/search.ts';
-import type { Places } from './assistants/mcp-setup.ts';
+import type { McpLocations } from './assistants/mcp-setup.ts';
 import type { Screen } from './assistants/screen.ts';
 import type { Choices } from './choices.ts';
 import { columnBeside } from './columns.ts';
@@ -61,7 +61,7 @@ export interface HandlerServices {
   readonly scenarios: ScenarioTesting;
   readonly panels: Panels;
   readonly screen: Screen;
-  readonly places: Places;
+  readonly places: McpLocations;
 }
 
 export function commandHandlers({

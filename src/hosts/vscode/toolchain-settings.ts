@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import * as v from 'valibot';
-import { readChoices, writeChoices, type Choice } from '../../course/grader/languages/toolchain-places.ts';
+import { readChoices, writeChoices, type NamedToolchain } from '../../course/grader/languages/toolchain-places.ts';
 import { homeFolder } from '../../shared/os/platform.ts';
 import type { VsCode } from './host.ts';
 
@@ -63,7 +63,7 @@ export async function readChosenToolchains(
 ): Promise<Readonly<Record<string, string>>> {
   const { workspace } = vscode;
   const root = workspace.isTrusted ? workspace.workspaceFolders?.[0]?.uri.fsPath : undefined;
-  const resolve = (places: readonly string[], origin: string): readonly Choice[] =>
+  const resolve = (places: readonly string[], origin: string): readonly NamedToolchain[] =>
     places.flatMap((written) => resolvePlace(written, root) ?? []).map((place) => ({ place, origin }));
   const chosen: Record<string, string> = {};
   for (const [id, settings] of Object.entries(SETTINGS)) {
@@ -97,7 +97,7 @@ export async function askChosenToolchains(
 }
 
 /** Lists the interpreters that are selected in the extensions that are running, the preferred one first. */
-async function readSelectedPythons({ workspace, extensions }: VsCode): Promise<readonly Choice[]> {
+async function readSelectedPythons({ workspace, extensions }: VsCode): Promise<readonly NamedToolchain[]> {
   const apiOf = <Api>(id: string): Api | undefined => {
     const extension = workspace.isTrusted ? extensions.getExtension<Api | undefined>(id) : undefined;
     return extension?.isActive ? extension.exports : undefined;

@@ -2,15 +2,15 @@
 import type { Context, NodeId, Process } from '../../engine/sim/process.ts';
 import type { Random } from '../../engine/sim/random.ts';
 import { SECOND, type Micros } from '../../engine/sim/time.ts';
-import type { Moment, Operation } from './operation.ts';
+import type { OperationMoment, MaelstromOperation } from './operation.ts';
 import { isDefinite, type Body } from './protocol.ts';
-import type { Script } from './workloads/workload.ts';
+import type { ClientScript } from './workloads/workload.ts';
 
 /** A client's timeout, which is the same as in Maelstrom. */
 const PATIENCE: Micros = 5 * SECOND;
 
 export interface ClientPlan {
-  readonly script: Script;
+  readonly script: ClientScript;
   /** The nodes that the client talks to. */
   readonly nodes: readonly NodeId[];
   /** Mean time between two of its requests. */
@@ -19,8 +19,8 @@ export interface ClientPlan {
   readonly until: Micros;
   readonly lastFrom: Micros;
   /** The current step. */
-  readonly moment: () => Moment;
-  readonly did: (operation: Operation) => void;
+  readonly moment: () => OperationMoment;
+  readonly did: (operation: MaelstromOperation) => void;
   readonly isDone: () => void;
 }
 
@@ -28,7 +28,7 @@ interface Open {
   readonly id: number;
   readonly node: NodeId;
   readonly request: Body;
-  readonly invoked: Moment;
+  readonly invoked: OperationMoment;
   readonly isLast: boolean;
   /** The client's state, for the panel. */
   readonly shown: unknown;
@@ -47,7 +47,7 @@ export class ClientProcess implements Process<Body> {
   private isDue = false;
   private isAtEnd = false;
   /** The requests at the end, node by node. */
-  private readonly last: Operation[][] = [[]];
+  private readonly last: MaelstromOperation[][] = [[]];
 
   constructor(context: Context<Body, unknown>, plan: ClientPlan) {
     this.context = context;
@@ -120,10 +120,10 @@ export class ClientProcess implements Process<Body> {
     context.setTimer('no answer', PATIENCE);
   }
 
-  private complete(outcome: Operation['outcome'], response: Body | undefined): void {
+  private complete(outcome: MaelstromOperation['outcome'], response: Body | undefined): void {
     const { context, plan } = this;
     const { node, request, invoked, isLast } = this.open!;
-    const operation: Operation = {
+    const operation: MaelstromOperation = {
       client: context.node,
       node,
       request,

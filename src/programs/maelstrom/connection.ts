@@ -1,5 +1,5 @@
 /** Speaks the protocol with one running program: greets it, then passes messages in both directions. */
-import { ProgramError, type Clock, type Launch, type Program } from '../runtime/program.ts';
+import { ProgramError, type ProgramClock, type Launch, type Program } from '../runtime/program.ts';
 import { describeError, isAnswer, PacketError, quoted, readPacket, type Body, type Packet } from './protocol.ts';
 
 /** The name of the client that greets the nodes before the first requests. */
@@ -16,7 +16,7 @@ export interface Listener {
   failed(error: ProgramError): void;
 }
 
-export class Connection {
+export class NodeConnection {
   /** The greeting that the program hasn't answered yet; null once it is ready. */
   private waitingFor: { readonly id: number; readonly body: Body } | null = null;
   private readonly greetings: Body[];
@@ -25,12 +25,12 @@ export class Connection {
   private readonly logs: string[] = [];
   private readonly name: string;
   private readonly listener: Listener;
-  private readonly clock: Clock;
+  private readonly clock: ProgramClock;
   private readonly program: Program;
   private isOver = false;
 
   /** @param greetings requests that it has to answer, in order, before it gets anything else */
-  constructor(name: string, greetings: readonly Body[], launch: Launch, clock: Clock, listener: Listener) {
+  constructor(name: string, greetings: readonly Body[], launch: Launch, clock: ProgramClock, listener: Listener) {
     this.name = name;
     this.greetings = [...greetings];
     this.clock = clock;

@@ -1,11 +1,11 @@
 /** What a run of programs has put to the test. */
-import type { Coverage } from '../../engine/scene/coverage.ts';
+import type { SceneCoverage } from '../../engine/scene/coverage.ts';
 import { harms } from '../../engine/sim/faults.ts';
-import type { Recorded } from './live-run.ts';
+import type { LiveRunResult } from './live-run.ts';
 import { isSuccess } from './operation.ts';
 import type { Workload } from './workloads/workload.ts';
 
-export function coverageOf({ operations, record }: Recorded, { showsWrite }: Workload): Coverage {
+export function coverageOf({ operations, record }: LiveRunResult, { showsWrite }: Workload): SceneCoverage {
   const successes = operations.filter(isSuccess);
   return {
     steps: record.steps,

@@ -3,18 +3,18 @@ import type { NodeId } from '../../engine/sim/process.ts';
 import type { Random } from '../../engine/sim/random.ts';
 import type { Action, Schedule, ScheduledAction } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
-import type { Order } from './order.ts';
+import type { RunOrder } from './order.ts';
 
 export const FAULTS = ['partition', 'kill', 'pause'] as const;
-export type Fault = (typeof FAULTS)[number];
+export type MaelstromFault = (typeof FAULTS)[number];
 
 /**
  * Draws a random schedule of faults. Each kind of fault comes and goes until the clients stop, with pauses of up to
  * twice the interval. All faults are repaired at the end.
  */
 export function drawFaults(
-  { nodes, time }: Pick<Order, 'nodes' | 'time'>,
-  faults: readonly Fault[],
+  { nodes, time }: Pick<RunOrder, 'nodes' | 'time'>,
+  faults: readonly MaelstromFault[],
   interval: Micros,
   random: Random,
 ): Schedule {
@@ -37,7 +37,7 @@ export function drawFaults(
     .sort((one, other) => one.at - other.at);
 }
 
-function draw(fault: Fault, nodes: number, random: Random): readonly [strikes: Action, ends: Action] {
+function draw(fault: MaelstromFault, nodes: number, random: Random): readonly [strikes: Action, ends: Action] {
   const node = random.integer(nodes);
   switch (fault) {
     case 'partition':

@@ -3,12 +3,12 @@ import type { NodeId } from '../../engine/sim/process.ts';
 import { Random } from '../../engine/sim/random.ts';
 import type { Action } from '../../engine/sim/schedule.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../engine/sim/time.ts';
-import type { Layout } from './layout.ts';
-import { Connection } from './connection.ts';
-import type { Order } from './order.ts';
+import type { NodeLayout } from './layout.ts';
+import { NodeConnection } from './connection.ts';
+import type { RunOrder } from './order.ts';
 import type { Output } from '../runtime/pacer.ts';
 import { LoggedState } from '../runtime/logged-state.ts';
-import { ProgramError, type Clock, type Launch } from '../runtime/program.ts';
+import { ProgramError, type ProgramClock, type Launch } from '../runtime/program.ts';
 import { isAnswer, PacketError, type Body, type Packet } from './protocol.ts';
 import { answerRequest } from './services/services.ts';
 import { neighborsIn } from './topology.ts';
@@ -25,7 +25,7 @@ const UNSHOWN: Micros = 10 * MILLISECOND;
 const MAX_FIELDS = 200;
 
 export interface Printed extends Output {
-  readonly from: Connection;
+  readonly from: NodeConnection;
   readonly packets: Packet[];
 }
 
@@ -34,11 +34,11 @@ export class Instances {
   printed: Printed[] = [];
   /** The error that ends the run. */
   error: ProgramError | null = null;
-  private readonly layout: Layout;
+  private readonly layout: NodeLayout;
   private readonly launch: Launch;
-  private readonly clock: Clock;
+  private readonly clock: ProgramClock;
   private readonly greetings: (name: string) => readonly Body[];
-  private readonly connections: Connection[];
+  private readonly connections: NodeConnection[];
   private readonly startedAt: Micros[];
   private readonly logged: LoggedState[] = [];
   /** The time since which each node has had fields that the run doesn't show. */
@@ -47,7 +47,7 @@ export class Instances {
   private readonly random: Random;
   private hasBegun = false;
 
-  constructor({ workload, topology, seed }: Order, layout: Layout, launch: Launch, clock: Clock) {
+  constructor({ workload, topology, seed }: RunOrder, layout: NodeLayout, launch: Launch, clock: ProgramClock) {
     const names = layout.programs.map((node) => layout.names[node]!);
     this.layout = layout;
     this.launch = launch;
@@ -121,10 +121,10 @@ export class Instances {
     for (const connection of this.connections) connection.end();
   }
 
-  private connect(node: NodeId): Connection {
+  private connect(node: NodeId): NodeConnection {
     const name = this.layout.names[node]!;
     this.logged[node] = new LoggedState(MAX_FIELDS);
-    const connection: Connection = new Connection(name, this.greetings(name), this.launch, this.clock, {
+    const connection: NodeConnection = new NodeConnection(name, this.greetings(name), this.launch, this.clock, {
       sent: (packet) => this.take(connection, node, packet),
       logged: (line) => this.log(node, line),
       failed: (error) => (this.error ??= error),
@@ -155,7 +155,7 @@ export class Instances {
    * Accepts a message that a program has printed.
    * @throws PacketError for a message that can't be delivered
    */
-  private take(from: Connection, node: NodeId, packet: Packet): void {
+  private take(from: NodeConnection, node: NodeId, packet: Packet): void {
     const { layout, clock } = this;
     const [sender, receiver] = [layout.positionOf(packet.src), layout.positionOf(packet.dest)];
     if (receiver === undefined)

@@ -1,9 +1,9 @@
 /** Judges a run, and finds the moment at which it went wrong. */
 import type { Evidence } from '../../engine/check/monitor.ts';
 import type { RunRecord } from '../../engine/sim/recorded-process.ts';
-import type { Layout } from './layout.ts';
-import { isSuccess, type Operation } from './operation.ts';
-import type { Order } from './order.ts';
+import type { NodeLayout } from './layout.ts';
+import { isSuccess, type MaelstromOperation } from './operation.ts';
+import type { RunOrder } from './order.ts';
 import { describeError, quoted } from './protocol.ts';
 import { malformed, MalformedAnswer, findRefusedType } from './workloads/answers.ts';
 import type { WorkloadJudgment } from './workloads/workload.ts';
@@ -25,7 +25,11 @@ const NO_EVIDENCE: WorkloadJudgment = {
  * Judges a run's operations by the rules of its workload.
  * @param operations in the order of their invocation
  */
-export function judge(order: Order, { names }: Layout, operations: readonly Operation[]): WorkloadJudgment {
+export function judge(
+  order: RunOrder,
+  { names }: NodeLayout,
+  operations: readonly MaelstromOperation[],
+): WorkloadJudgment {
   if (operations.length === 0) return NO_REQUESTS;
   const nameOf = (node: number): string => names[node]!;
   try {
@@ -42,8 +46,8 @@ export function judge(order: Order, { names }: Layout, operations: readonly Oper
 }
 
 function unavailability(
-  { availability = 0 }: Order,
-  operations: readonly Operation[],
+  { availability = 0 }: RunOrder,
+  operations: readonly MaelstromOperation[],
   nameOf: (node: number) => string,
 ): WorkloadJudgment | undefined {
   const failed = operations.filter((operation) => !isSuccess(operation));
@@ -62,7 +66,7 @@ function unavailability(
  */
 export function failureOf(
   { verdict, message, operations, names: called }: WorkloadJudgment,
-  { names }: Layout,
+  { names }: NodeLayout,
   steps: number,
 ): NonNullable<RunRecord['failure']> | null {
   if (verdict !== 'violated') return null;
@@ -81,14 +85,14 @@ export function failureOf(
 }
 
 /** Describes a request, as in `cas key 3 from 1 to 2`. A single field goes without its name, as in `broadcast 14`. */
-export function describeRequest({ type, ...fields }: Operation['request']): string {
+export function describeRequest({ type, ...fields }: MaelstromOperation['request']): string {
   const entries = Object.entries(fields);
   const words = entries.map(([name, value]) => `${entries.length === 1 ? '' : `${name} `}${formatBriefly(value)}`);
   return quoted([String(type), ...words].join(' '));
 }
 
 /** The response without the fields that every answer has. */
-export function describeResult({ response }: Operation): string {
+export function describeResult({ response }: MaelstromOperation): string {
   if (!response) return 'no answer';
   if (response['type'] === 'error') return describeError(response);
   const { type: _type, in_reply_to: _reply, msg_id: _id, ...fields } = response;

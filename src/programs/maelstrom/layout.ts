@@ -1,9 +1,9 @@
 /** The participants of a run: the program's nodes, then the clients, then those of Maelstrom's services that it uses. */
 import type { NodeId } from '../../engine/sim/process.ts';
-import type { Service } from './services/service.ts';
+import type { MaelstromService } from './services/service.ts';
 import { SERVICES } from './services/services.ts';
 
-export class Layout {
+export class NodeLayout {
   readonly programs: readonly NodeId[];
   readonly clients: readonly NodeId[];
   /**
@@ -14,7 +14,7 @@ export class Layout {
   /** The nodes that each client talks to, client by client. */
   readonly nodesOf: readonly (readonly NodeId[])[];
   private readonly positions: Map<string, NodeId>;
-  private readonly services = new Map<NodeId, Service>();
+  private readonly services = new Map<NodeId, MaelstromService>();
   readonly names: string[];
 
   constructor({ nodes, clients }: { readonly nodes: number; readonly clients: number }) {
@@ -43,7 +43,7 @@ export class Layout {
   }
 
   /** The service on a node, or undefined for a program, a client or an empty seat. */
-  serviceAt(node: NodeId): Service | undefined {
+  serviceAt(node: NodeId): MaelstromService | undefined {
     return this.services.get(node);
   }
 }

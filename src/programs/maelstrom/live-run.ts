@@ -4,20 +4,20 @@
  * recorded, so it can be repeated without the programs.
  */
 import type { Violation } from '../../engine/check/monitor.ts';
-import type { RunRecord, Turn } from '../../engine/sim/recorded-process.ts';
+import type { RunRecord, ProcessReaction } from '../../engine/sim/recorded-process.ts';
 import type { Simulator } from '../../engine/sim/simulator.ts';
 import { SECOND, type Micros } from '../../engine/sim/time.ts';
 import { emptyRow, EVENT_CODES } from '../../engine/sim/trace.ts';
 import { WORKLOAD } from '../../simulation/catalog/user-systems/maelstrom/choices.ts';
-import { Layout } from './layout.ts';
+import { NodeLayout } from './layout.ts';
 import { driveBySchedule, type StartDriver } from './driver.ts';
 import { Instances, type Printed } from './instances.ts';
 import { failureOf, judge } from './judging.ts';
 import { buildLiveSystem } from './live-system.ts';
-import type { Operation } from './operation.ts';
-import type { Order } from './order.ts';
-import { Pacer, type Driver } from '../runtime/pacer.ts';
-import { ProgramError, type Clock, type Launch } from '../runtime/program.ts';
+import type { MaelstromOperation } from './operation.ts';
+import type { RunOrder } from './order.ts';
+import { Pacer, type RunDriver } from '../runtime/pacer.ts';
+import { ProgramError, type ProgramClock, type Launch } from '../runtime/program.ts';
 import type { Body } from './protocol.ts';
 import type { WorkloadJudgment } from './workloads/workload.ts';
 
@@ -27,31 +27,31 @@ export const LAST_QUESTIONS: Micros = 10 * SECOND;
 /** A run with more events can't be displayed, and is most likely an endless loop. */
 const MAX_EVENTS = 3_000_000;
 
-export interface Recorded {
+export interface LiveRunResult {
   /** The whole run, with its failure where the judgment puts it. */
   readonly record: RunRecord;
   readonly judgment: WorkloadJudgment;
   /** The clients' requests, in the order of their invocation. */
-  readonly operations: readonly Operation[];
+  readonly operations: readonly MaelstromOperation[];
   /** Messages between nodes and services, without clients. Maelstrom counts them the same way. */
   readonly messages: number;
 }
 
 export class LiveRun {
-  private readonly order: Order;
-  private readonly clock: Clock;
-  private readonly layout: Layout;
+  private readonly order: RunOrder;
+  private readonly clock: ProgramClock;
+  private readonly layout: NodeLayout;
   private readonly instances: Instances;
-  private readonly driver: Driver;
+  private readonly driver: RunDriver;
   private readonly pacer: Pacer<Printed>;
   /** The recorded turns of each node, life by life. */
-  private readonly lives: readonly Turn[][][];
-  private readonly operations: Operation[] = [];
+  private readonly lives: readonly ProcessReaction[][][];
+  private readonly operations: MaelstromOperation[] = [];
   private busyClients: number;
   private judgment: WorkloadJudgment | undefined;
 
-  constructor(order: Order, launch: Launch, clock: Clock, begin: StartDriver = driveBySchedule) {
-    const layout = new Layout(order);
+  constructor(order: RunOrder, launch: Launch, clock: ProgramClock, begin: StartDriver = driveBySchedule) {
+    const layout = new NodeLayout(order);
     this.order = order;
     this.clock = clock;
     this.layout = layout;
@@ -81,7 +81,7 @@ export class LiveRun {
    * @param progress called now and then with the time that has passed
    * @throws ProgramError if a program doesn't start as it should
    */
-  async run(signal?: AbortSignal, progress?: (time: Micros) => void): Promise<Recorded> {
+  async run(signal?: AbortSignal, progress?: (time: Micros) => void): Promise<LiveRunResult> {
     const { clock, instances } = this;
     const stop = (): void => clock.wake();
     signal?.addEventListener('abort', stop);
@@ -129,7 +129,7 @@ export class LiveRun {
       : { verdict: 'undecided', message: 'The run ended before all clients were done.', operations: [] };
   }
 
-  private result(): Recorded {
+  private result(): LiveRunResult {
     const { layout, head, order, operations, driver } = this;
     const judgment = this.judge();
     const { length } = layout.names;

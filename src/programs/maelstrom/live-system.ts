@@ -1,29 +1,29 @@
 /** The system of a live run: programs, services and clients, each of which is recorded. */
 import type { Context, NodeId, Process } from '../../engine/sim/process.ts';
-import { RecordedProcess, type Turn } from '../../engine/sim/recorded-process.ts';
+import { RecordedProcess, type ProcessReaction } from '../../engine/sim/recorded-process.ts';
 import type { NodeSpec, System } from '../../engine/sim/system.ts';
 import { SECOND } from '../../engine/sim/time.ts';
-import type { Layout } from './layout.ts';
+import type { NodeLayout } from './layout.ts';
 import { ClientProcess, type ClientPlan } from './client.ts';
 import type { Instances } from './instances.ts';
-import { networkOf, type Order } from './order.ts';
+import { networkOf, type RunOrder } from './order.ts';
 import { DESCRIBED, ProgramNode } from '../runtime/program-node.ts';
 import type { Body } from './protocol.ts';
 import { ServiceProcess } from './services/services.ts';
 
 /** Receives the operations of clients. */
-export type Journal = Pick<ClientPlan, 'moment' | 'did' | 'isDone'>;
+export type OperationJournal = Pick<ClientPlan, 'moment' | 'did' | 'isDone'>;
 
 /**
  * Builds a system whose nodes are running instances of a program.
  * @param lives receives the turns of each node, life by life
  */
 export function buildLiveSystem(
-  order: Order,
-  layout: Layout,
+  order: RunOrder,
+  layout: NodeLayout,
   instances: Instances,
-  lives: readonly Turn[][][],
-  journal: Journal,
+  lives: readonly ProcessReaction[][][],
+  journal: OperationJournal,
 ): System<Body> {
   const wireOf = (node: NodeId) => ({
     names: layout.names,
@@ -47,7 +47,7 @@ export function buildLiveSystem(
   return {
     nodes: [...layout.programs, ...layout.clients, ...layout.seats].map((node): NodeSpec<Body> => {
       const name = layout.names[node] ?? 'a service';
-      const lifeOf = (life: number): Turn[] => (lives[node]![life - 1] = []);
+      const lifeOf = (life: number): ProcessReaction[] => (lives[node]![life - 1] = []);
       if (node < order.nodes)
         return {
           name,

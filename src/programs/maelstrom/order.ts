@@ -4,10 +4,10 @@ import type { LinkQuality, NetworkSpec } from '../../engine/sim/network.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { Distribution, Topology } from '../../simulation/catalog/user-systems/maelstrom/choices.ts';
-import type { Layout } from './layout.ts';
+import type { NodeLayout } from './layout.ts';
 import type { Workload } from './workloads/workload.ts';
 
-export interface Order {
+export interface RunOrder {
   readonly workload: Workload;
   readonly seed: number;
   readonly nodes: number;
@@ -31,7 +31,7 @@ export interface Order {
   readonly schedule: Schedule;
 }
 
-export function latencyOf({ kind, mean }: Order['latency']): Latency {
+export function latencyOf({ kind, mean }: RunOrder['latency']): Latency {
   switch (kind) {
     case 'constant':
       return { kind, value: mean };
@@ -48,7 +48,7 @@ const AT_ONCE: LinkQuality = { latency: { kind: 'constant', value: 0 }, loss: 0,
  * The network of a Maelstrom run. Clients are right next to their nodes, as in Maelstrom: a delay on their way would
  * hide anomalies. After a request was forwarded, any node may answer it.
  */
-export function networkOf({ latency, loss }: Pick<Order, 'latency' | 'loss'>, layout: Layout): NetworkSpec {
+export function networkOf({ latency, loss }: Pick<RunOrder, 'latency' | 'loss'>, layout: NodeLayout): NetworkSpec {
   return {
     latency: latencyOf(latency),
     loss,

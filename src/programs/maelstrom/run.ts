@@ -1,20 +1,20 @@
 /** Runs a program written for Maelstrom, judges what its clients saw, and keeps the run for a panel. */
-import type { Coverage } from '../../engine/scene/coverage.ts';
+import type { SceneCoverage } from '../../engine/scene/coverage.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import { coverageOf } from './coverage.ts';
 import type { StartDriver } from './driver.ts';
-import { LiveRun, type Recorded } from './live-run.ts';
-import type { Order } from './order.ts';
-import type { Clock, Launch } from '../runtime/program.ts';
+import { LiveRun, type LiveRunResult } from './live-run.ts';
+import type { RunOrder } from './order.ts';
+import type { ProgramClock, Launch } from '../runtime/program.ts';
 import { computeStatistics, type Statistics } from './statistics.ts';
 
 /** A recorded run of a program, with its statistics and coverage. */
-export interface MaelstromResult extends Recorded {
+export interface MaelstromResult extends LiveRunResult {
   readonly statistics: Statistics;
-  readonly coverage: Coverage;
+  readonly coverage: SceneCoverage;
 }
 
-export interface RunOptions {
+export interface MaelstromRunOptions {
   /** Stops the run. */
   readonly signal?: AbortSignal;
   /** Called now and then with the time that has passed. */
@@ -28,10 +28,10 @@ export interface RunOptions {
  * @throws ProgramError if the program doesn't start as it should
  */
 export async function runProgram(
-  order: Order,
+  order: RunOrder,
   launch: Launch,
-  clock: Clock,
-  { signal, progress, begin }: RunOptions = {},
+  clock: ProgramClock,
+  { signal, progress, begin }: MaelstromRunOptions = {},
 ): Promise<MaelstromResult> {
   const recorded = await new LiveRun(order, launch, clock, begin).run(signal, progress);
   return {

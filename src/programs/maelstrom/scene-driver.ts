@@ -14,12 +14,12 @@ import { clientsOf, maelstromSimulation } from '../../simulation/catalog/user-sy
 import { resolveValues } from '../../simulation/catalog/parameters.ts';
 import type { StartDriver } from './driver.ts';
 import { LAST_QUESTIONS } from './live-run.ts';
-import type { Order } from './order.ts';
+import type { RunOrder } from './order.ts';
 import type { Body } from './protocol.ts';
 import { WORKLOADS } from './workloads/workloads.ts';
 
 /** The run that a scene asks for. Clients stop at its end, and then the nodes may recover. */
-export function orderFor({ system, until }: Scene, seed: number): Order {
+export function orderFor({ system, until }: Scene, seed: number): RunOrder {
   const values = resolveValues(maelstromSimulation.parameters, { ...system.parameters, seed });
   const value = (name: string): number => values[name]!;
   const chosen = <Name>(names: readonly Name[], name: string): Name => names[value(name)]!;

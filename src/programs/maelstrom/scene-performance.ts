@@ -6,7 +6,7 @@ import type { Scene } from '../../engine/scene/scene.ts';
 import { WORKLOAD } from '../../simulation/catalog/user-systems/maelstrom/choices.ts';
 import type { StoredRun } from '../../simulation/sessions/stored-run.ts';
 import { parseCommand, createLauncher } from '../runtime/launch.ts';
-import type { Clock, Launch } from '../runtime/program.ts';
+import type { ProgramClock, Launch } from '../runtime/program.ts';
 import { realClock } from '../runtime/real-clock.ts';
 import type { Perform, Performance } from '../runtime/scene-worker.ts';
 import { runProgram, type MaelstromResult } from './run.ts';
@@ -27,7 +27,7 @@ export async function performScene(
   scene: Scene,
   seed: number,
   launch: Launch,
-  clock: Clock,
+  clock: ProgramClock,
   signal: AbortSignal,
 ): Promise<Performance> {
   let scenery: SceneRun<unknown> | undefined;

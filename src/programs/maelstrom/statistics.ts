@@ -1,5 +1,5 @@
 /** Statistics of a run, for comparing programs. */
-import { isSuccess, type Operation } from './operation.ts';
+import { isSuccess, type MaelstromOperation } from './operation.ts';
 import { describeQuantiles } from './quantiles.ts';
 import type { Workload } from './workloads/workload.ts';
 
@@ -18,7 +18,7 @@ export interface Statistics {
 }
 
 export function computeStatistics(
-  operations: readonly Operation[],
+  operations: readonly MaelstromOperation[],
   messages: number,
   { parts = [] }: Pick<Workload, 'parts'>,
 ): Statistics {

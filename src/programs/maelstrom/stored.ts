@@ -3,7 +3,7 @@ import type { ClientRequest } from '../../simulation/sessions/learner/record.ts'
 import { storedLearnerRun } from '../../simulation/sessions/learner/stored.ts';
 import type { StoredRun } from '../../simulation/sessions/stored-run.ts';
 import { describeRequest, describeResult } from './judging.ts';
-import type { Recorded } from './live-run.ts';
+import type { LiveRunResult } from './live-run.ts';
 import type { Workload } from './workloads/workload.ts';
 
 /**
@@ -13,7 +13,7 @@ import type { Workload } from './workloads/workload.ts';
 export async function storedProgramRun(
   program: string,
   { title, meaning }: Pick<Workload, 'title' | 'meaning'>,
-  { record, operations, judgment }: Recorded,
+  { record, operations, judgment }: LiveRunResult,
 ): Promise<StoredRun> {
   const requests = operations.map((operation): ClientRequest => {
     const { client, request, invoked, returned } = operation;

@@ -1,5 +1,5 @@
 /** A program on one node during one life, without the simulation around it. Everything that it does is recorded. */
-import type { Effect } from '../../engine/sim/recorded-process.ts';
+import type { ProcessEffect } from '../../engine/sim/recorded-process.ts';
 import type { Context } from '../../engine/sim/process.ts';
 import { Disk } from '../../engine/sim/storage.ts';
 import type { Micros } from '../../engine/sim/time.ts';
@@ -11,7 +11,7 @@ import { decode } from '../../course/grader/realm/wire.ts';
 import type {
   EncodedMessage,
   ThrownError,
-  Settings,
+  ProgramSettings,
 } from '../../simulation/catalog/user-systems/program/definition.ts';
 
 /** The state in which a life begins. */
@@ -20,7 +20,7 @@ export interface InitialState {
   readonly life: number;
   /** The contents of the disk. */
   readonly cells: readonly (readonly [key: string, value: unknown])[];
-  readonly settings?: Settings;
+  readonly settings?: ProgramSettings;
 }
 
 /** The learner's code as a process whose messages are wire text. */
@@ -33,7 +33,7 @@ export type CodeProcess = Pick<
 export type NodeCode = string | ((context: Context<string, unknown>) => CodeProcess);
 
 /** An event for a program. */
-export interface Input {
+export interface ProgramInput {
   /** Identifies the input. Two inputs with the same key are the same. */
   readonly key: string;
   readonly now: Micros;
@@ -42,7 +42,7 @@ export interface Input {
 
 /** A program's response to an input: its actions, and the state that it shows afterwards. */
 export interface Reaction {
-  readonly deeds: readonly Effect[];
+  readonly deeds: readonly ProcessEffect[];
   readonly printed: readonly string[];
   readonly shown: unknown;
   readonly thrown: ThrownError | undefined;
@@ -50,7 +50,7 @@ export interface Reaction {
 
 export class LiveProgram {
   private readonly process: CodeProcess;
-  private deeds: Effect[] = [];
+  private deeds: ProcessEffect[] = [];
   /**
    * Most inputs don't change the shown state, and most messages go to several nodes. So each text is decoded only once.
    */
@@ -68,7 +68,7 @@ export class LiveProgram {
    * Gives the program an input, and records its reaction.
    * @param printed the list to which the realm adds printed lines
    */
-  react({ now, give }: Input, printed: string[]): Reaction {
+  react({ now, give }: ProgramInput, printed: string[]): Reaction {
     this.now = now;
     this.deeds = [];
     printed.length = 0;
@@ -93,7 +93,7 @@ export class LiveProgram {
     const disk = new Disk(() => undefined);
     for (const [key, value] of cells) disk.set(key, value);
     disk.sync();
-    const did = (...effect: Effect): void => void this.deeds.push(effect);
+    const did = (...effect: ProcessEffect): void => void this.deeds.push(effect);
     return {
       node,
       size,

@@ -4,7 +4,7 @@ import type { Scene } from '../../engine/scene/scene.ts';
 import type { Job } from '../../course/grader/messages.ts';
 import type { PatternName } from '../../course/pack/exercises/patterns.ts';
 import type { SavedPlay } from '../../simulation/playground/saved-play.ts';
-import type { Script } from '../../simulation/playground/variants.ts';
+import type { PlayerScript } from '../../simulation/playground/variants.ts';
 import type { Reply, Task } from '../../simulation/workers/tasks.ts';
 import type { OwnSimulation } from '../../simulation/catalog/user-systems/program/described.ts';
 import type { ProgramWords } from '../../simulation/catalog/user-systems/program/words.ts';
@@ -49,7 +49,7 @@ export type ProgramRequest =
   | { readonly kind: 'call' | 'play'; readonly method: string; readonly values: readonly unknown[] };
 
 export interface SimulatorOutline {
-  readonly script: Script;
+  readonly script: PlayerScript;
   /** The requests of a panel that its playground answers. */
   readonly methods: readonly string[];
 }

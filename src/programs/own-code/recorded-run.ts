@@ -1,5 +1,10 @@
 /** Saves a program's run as a file that opens everywhere: it contains what the nodes did, but not the code. */
-import { RecordedProcess, ReplayedProcess, type RunRecord, type Turn } from '../../engine/sim/recorded-process.ts';
+import {
+  RecordedProcess,
+  ReplayedProcess,
+  type RunRecord,
+  type ProcessReaction,
+} from '../../engine/sim/recorded-process.ts';
 import { reasonFor } from '../../engine/scene/describe.ts';
 import { Run } from '../../engine/sim/run.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
@@ -40,13 +45,13 @@ function runAndRecord(
 ): RunRecord {
   const system = definition.build(values);
   const seed = values['seed'] ?? 0;
-  const nodes = system.nodes.map((): Turn[][] => []);
+  const nodes = system.nodes.map((): ProcessReaction[][] => []);
   const watched = {
     ...system,
     nodes: system.nodes.map((spec, node): typeof spec => ({
       ...spec,
       create: (context, life) => {
-        const turns: Turn[] = [];
+        const turns: ProcessReaction[] = [];
         nodes[node]!.push(turns);
         return new RecordedProcess(context, (inner) => spec.create(inner, life), turns, {
           message: (message) => (definition.runsOwnCode ? message : (message as EncodedMessage).content),

@@ -4,14 +4,14 @@
  */
 import { typeOfMessage } from '../../engine/sim/plain-message.ts';
 import type { Context, NodeId } from '../../engine/sim/process.ts';
-import { repeat, type Turn, type TurnKeeper } from '../../engine/sim/recorded-process.ts';
+import { repeat, type ProcessReaction, type TurnKeeper } from '../../engine/sim/recorded-process.ts';
 import { isSyncTimer } from '../../engine/sim/timer.ts';
 import { isGuestTimer } from '../../course/grader/realm/life.ts';
 import type { Realm } from '../../course/grader/realm/realm.ts';
 import type {
   EncodedMessage,
   ProgramProcess,
-  Settings,
+  ProgramSettings,
   ThrownError,
 } from '../../simulation/catalog/user-systems/program/definition.ts';
 import { ShownWords } from '../../simulation/catalog/user-systems/program/shown.ts';
@@ -20,7 +20,7 @@ import {
   LiveProgram,
   type CodeProcess,
   type InitialState,
-  type Input,
+  type ProgramInput,
   type NodeCode,
   type Reaction,
 } from './live-program.ts';
@@ -32,7 +32,7 @@ const MAX_LIVE = 200;
 interface Moment extends Reaction {
   readonly initial: InitialState;
   readonly before: Moment | null;
-  readonly input: Input | null;
+  readonly input: ProgramInput | null;
   /** The moments that followed. There are several only if runs diverged here. */
   readonly next: Moment[];
 }
@@ -76,7 +76,7 @@ export class Instances {
   }
 
   /** The moment after the next input. */
-  after(moment: Moment, input: Input): Moment {
+  after(moment: Moment, input: ProgramInput): Moment {
     const known = moment.next.find((next) => next.input?.key === input.key);
     if (known) return known;
     const instance = this.take(moment);
@@ -132,7 +132,12 @@ export class RewindableProgram implements ProgramProcess, TurnKeeper {
   private readonly context: Context<EncodedMessage, unknown>;
   private moment: Moment;
 
-  constructor(instances: Instances, context: Context<EncodedMessage, unknown>, life: number, settings?: Settings) {
+  constructor(
+    instances: Instances,
+    context: Context<EncodedMessage, unknown>,
+    life: number,
+    settings?: ProgramSettings,
+  ) {
     const { node, size, random, store } = context;
     const cells = [...store.keys].flatMap((key) => (store.isDamaged(key) ? [] : [[key, store.get(key)] as const]));
     this.instances = instances;
@@ -177,7 +182,7 @@ export class RewindableProgram implements ProgramProcess, TurnKeeper {
     return this.moment.shown;
   }
 
-  listTurns(): readonly Turn[] {
+  listTurns(): readonly ProcessReaction[] {
     return momentsUntil(this.moment);
   }
 

@@ -6,10 +6,10 @@ import type { Simulator } from '../../engine/sim/simulator.ts';
 import { MILLISECOND, type Micros } from '../../engine/sim/time.ts';
 import type { Body, Packet } from './packet.ts';
 import type { ProgramNode } from './program-node.ts';
-import type { Clock } from './program.ts';
+import type { ProgramClock } from './program.ts';
 
 /** Takes the steps of a run: those of a schedule, or of a scene that adds faults and checks claims. */
-export interface Driver {
+export interface RunDriver {
   readonly run: Run<Body>;
   /** Takes a step. @returns false if there is none before the limit */
   advance(limit: Micros): boolean;
@@ -19,7 +19,7 @@ export interface Driver {
   end(): void;
 }
 
-export function driverOf(scenery: SceneRun<Body>): Driver {
+export function driverOf(scenery: SceneRun<Body>): RunDriver {
   return {
     run: scenery.run,
     advance: (limit) => scenery.advance(limit),
@@ -47,11 +47,11 @@ export interface Outside<Printed extends Output> {
 }
 
 export class Pacer<Printed extends Output> {
-  private readonly driver: Driver;
-  private readonly clock: Clock;
+  private readonly driver: RunDriver;
+  private readonly clock: ProgramClock;
   private readonly outside: Outside<Printed>;
 
-  constructor(driver: Driver, clock: Clock, outside: Outside<Printed>) {
+  constructor(driver: RunDriver, clock: ProgramClock, outside: Outside<Printed>) {
     this.driver = driver;
     this.clock = clock;
     this.outside = outside;

@@ -6,7 +6,7 @@
  */
 import type { Context, NodeId, Process } from '../../engine/sim/process.ts';
 import { typeOfMessage } from '../../engine/sim/plain-message.ts';
-import type { Effect, Turn } from '../../engine/sim/recorded-process.ts';
+import type { ProcessEffect, ProcessReaction } from '../../engine/sim/recorded-process.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import { forReaders, SENDER, type Body, type Packet } from './packet.ts';
 
@@ -19,7 +19,7 @@ export const DESCRIBED = {
   shown: (shown: unknown) => shown,
 };
 
-export interface Wire {
+export interface ProgramWire {
   readonly names: readonly string[];
   /** Finds the node with this name. Returns undefined if there is none. */
   positionOf(name: string): NodeId | undefined;
@@ -37,9 +37,9 @@ interface Input {
 
 export class ProgramNode implements Process<Body> {
   private readonly context: Context<Body, unknown>;
-  private readonly wire: Wire;
+  private readonly wire: ProgramWire;
   /** The recorded turns of this life. */
-  private readonly turns: { deeds: Effect[]; shown?: unknown }[];
+  private readonly turns: { deeds: ProcessEffect[]; shown?: unknown }[];
   /** The requests that have arrived, by sender and id. */
   private readonly requests = new Map<string, Input>();
   private latest: Input = { turn: 0, time: 0 };
@@ -48,10 +48,10 @@ export class ProgramNode implements Process<Body> {
   private output: readonly Packet[] = [];
   private logged: unknown;
 
-  constructor(context: Context<Body, unknown>, wire: Wire, turns: Turn[]) {
+  constructor(context: Context<Body, unknown>, wire: ProgramWire, turns: ProcessReaction[]) {
     this.context = context;
     this.wire = wire;
-    this.turns = turns as { deeds: Effect[] }[];
+    this.turns = turns as { deeds: ProcessEffect[] }[];
   }
 
   onStart(): void {
@@ -109,7 +109,7 @@ export class ProgramNode implements Process<Body> {
     return this.shown;
   }
 
-  private turn(deeds: Effect[], shown: unknown = this.wire.takeShown()): Input {
+  private turn(deeds: ProcessEffect[], shown: unknown = this.wire.takeShown()): Input {
     this.shown = shown ?? this.shown;
     this.turns.push(shown === undefined ? { deeds } : { deeds, shown });
     return { turn: this.turns.length - 1, time: this.context.now() };

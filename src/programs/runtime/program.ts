@@ -35,7 +35,7 @@ export interface ProgramEvents {
 export type Launch = (name: string, events: ProgramEvents) => Program;
 
 /** The clock that programs run by. Tests use one that doesn't wait. */
-export interface Clock {
+export interface ProgramClock {
   /** Microseconds since the first call of `begin`; 0 before that. */
   now(): Micros;
   begin(): void;

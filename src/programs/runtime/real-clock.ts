@@ -1,8 +1,8 @@
 import { MILLISECOND } from '../../engine/sim/time.ts';
-import type { Clock } from './program.ts';
+import type { ProgramClock } from './program.ts';
 
 /** The real clock, for real programs. */
-export function realClock(): Clock {
+export function realClock(): ProgramClock {
   let start = performance.now();
   let isRunning = false;
   let wake = (): void => undefined;

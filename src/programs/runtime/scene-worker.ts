@@ -1,7 +1,7 @@
 /** Performs scenarios whose nodes are real programs. */
 import type { SceneFailure } from '../../engine/scene/failure.ts';
 import { UserError, serializeError } from '../../shared/util/user-error.ts';
-import type { Coverage } from '../../engine/scene/coverage.ts';
+import type { SceneCoverage } from '../../engine/scene/coverage.ts';
 import type { SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { typeOfMessage } from '../../engine/sim/plain-message.ts';
@@ -27,7 +27,7 @@ export interface Performance {
   /** Whether that history breaks a consistency model. */
   readonly hasAnomaly?: boolean;
   /** The coverage, if the performance knows more about it than the scene's run does. */
-  readonly coverage?: Coverage;
+  readonly coverage?: SceneCoverage;
   /**
    * Converts the run to its stored form.
    * @param failure the moment at which the run opens

@@ -10,27 +10,27 @@ import { FROM_OUTSIDE } from '../../simulation/scenario/failing/story.ts';
 import type { ClientRequest } from '../../simulation/sessions/learner/record.ts';
 import { describeEvent } from '../../simulation/sessions/view.ts';
 import { formatCount, formatTime, inWords } from '../../simulation/catalog/kit/format.ts';
-import { serviceSimulation, type Settings } from '../../simulation/catalog/user-systems/service/definition.ts';
+import { serviceSimulation, type ServiceSettings } from '../../simulation/catalog/user-systems/service/definition.ts';
 import {
   describeAnswer,
   isOfOperation,
   lineOf,
   pairOperations,
   writes,
-  type Operation,
+  type ServiceOperation,
 } from '../../simulation/catalog/user-systems/service/operations.ts';
 import {
   judgeIsolation,
   judgeRegisters,
-  type Breach,
+  type ConsistencyBreach,
   type ServiceVerdict,
 } from '../../simulation/catalog/user-systems/service/verdict.ts';
-import { measureCoverage, type Coverage, type Read } from './coverage.ts';
+import { measureCoverage, type ReadCoverage, type AnsweredRead } from './coverage.ts';
 import type { AuditFindings } from './fault-audit.ts';
 
 /** What only the real cluster knows about a run. */
 interface Observed extends AuditFindings {
-  sampleOf(read: Read): string | undefined;
+  sampleOf(read: AnsweredRead): string | undefined;
 }
 
 /** How many of the faults before an anomaly are told. */
@@ -38,18 +38,18 @@ const MAX_FAULTS = 5;
 /** A second anomaly with more operations than this only gets its sentence, which names them all. */
 const FEW_OPERATIONS = 4;
 
-export class Account {
+export class RunAccount {
   /** Exactly one of these two is defined. */
   readonly verdict: ServiceVerdict | undefined;
   readonly whyNoVerdict: string | undefined;
-  private readonly coverage: Coverage;
+  private readonly coverage: ReadCoverage;
   private readonly observed: Observed;
   private readonly run: Run<Body>;
   private readonly names: readonly string[];
-  private readonly operations: readonly Operation[];
+  private readonly operations: readonly ServiceOperation[];
   private readonly faults: readonly TraceEvent[];
 
-  constructor(run: Run<Body>, { names, hasTransactions }: Settings, observed: Observed) {
+  constructor(run: Run<Body>, { names, hasTransactions }: ServiceSettings, observed: Observed) {
     const events = Array.from({ length: run.trace.length }, (_, id) => run.trace.at(id));
     const operations = pairOperations(events.filter(isOfOperation));
     this.run = run;
@@ -86,7 +86,7 @@ export class Account {
   }
 
   /** The operations that rule a model out, and the last faults before them, in order. */
-  evidenceOf({ operations, names }: Breach): readonly Evidence[] {
+  evidenceOf({ operations, names }: ConsistencyBreach): readonly Evidence[] {
     const { trace, steps } = this.run;
     const { system } = this.run.at(steps);
     const told = operations.map((operation, index) => ({
@@ -104,7 +104,7 @@ export class Account {
   }
 
   /** Lists the clients' requests for the panel's timeline. */
-  requests(breach: Breach | undefined): readonly ClientRequest[] {
+  requests(breach: ConsistencyBreach | undefined): readonly ClientRequest[] {
     return this.operations.map((operation) => {
       const { client, request, answer, invoked, returned } = operation;
       return {
@@ -122,7 +122,7 @@ export class Account {
   private get objection(): string | undefined {
     const { operations } = this;
     const { confirmed, readBack, foreign, empty } = this.coverage;
-    const sample = (read: Read): string => {
+    const sample = (read: AnsweredRead): string => {
       const raw = this.observed.sampleOf(read);
       const remedy =
         raw === undefined
@@ -159,7 +159,7 @@ export class Account {
     return `Covered: ${counted(confirmed.length, 'confirmed write')}, and ${counted(readBack.length, 'read')} of a written value${later === undefined ? '' : ` (${formatCount(later)} after the first fault)`}.`;
   }
 
-  private tell({ client, node, request, answer }: Operation): string {
+  private tell({ client, node, request, answer }: ServiceOperation): string {
     return `${this.names[client]} asks ${this.names[node]} “${lineOf(request)}”: ${describeAnswer(answer)}.`;
   }
 
@@ -191,6 +191,6 @@ export class Account {
   }
 }
 
-export function sentenceOf({ model, why }: Breach): string {
+export function sentenceOf({ model, why }: ConsistencyBreach): string {
   return `It isn't ${model}: ${why}`;
 }

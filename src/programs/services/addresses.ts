@@ -2,7 +2,7 @@
 import type { Socket } from 'node:net';
 import type { NodeId } from '../../engine/sim/process.ts';
 import { ProgramError } from '../runtime/program.ts';
-import type { Settings } from '../../simulation/catalog/user-systems/service/definition.ts';
+import type { ServiceSettings } from '../../simulation/catalog/user-systems/service/definition.ts';
 import type { Links } from './links.ts';
 import { choosePorts, HOST } from './ports.ts';
 import { Proxy } from './proxy.ts';
@@ -11,7 +11,7 @@ import { Proxy } from './proxy.ts';
 export type CallerOf = (socket: Socket) => Promise<NodeId | undefined>;
 
 export class Addresses {
-  private readonly settings: Settings;
+  private readonly settings: ServiceSettings;
   private readonly links: Links;
   /** `from` is undefined for a proxy that all servers share. */
   private readonly proxies: { readonly proxy: Proxy; readonly from: NodeId | undefined; readonly to: NodeId }[] = [];
@@ -19,7 +19,7 @@ export class Addresses {
   private readonly routes: (readonly number[])[] = [];
   private listening: readonly number[] = [];
 
-  constructor(settings: Settings, links: Links) {
+  constructor(settings: ServiceSettings, links: Links) {
     this.settings = settings;
     this.links = links;
   }

@@ -2,23 +2,23 @@
 import type { Context, NodeId, Process } from '../../engine/sim/process.ts';
 import { SECOND } from '../../engine/sim/time.ts';
 import type { Body } from '../runtime/packet.ts';
-import type { Settings } from '../../simulation/catalog/user-systems/service/definition.ts';
-import type { Access, Request } from '../../simulation/catalog/user-systems/service/operations.ts';
+import type { ServiceSettings } from '../../simulation/catalog/user-systems/service/definition.ts';
+import type { KeyAccess, ServiceRequest } from '../../simulation/catalog/user-systems/service/operations.ts';
 
-export function serverOf(client: NodeId, { nodes }: Settings): NodeId {
+export function serverOf(client: NodeId, { nodes }: ServiceSettings): NodeId {
   return client % nodes;
 }
 
 export class ClientProcess implements Process<Body> {
   private readonly context: Context<Body, unknown>;
-  private readonly settings: Settings;
+  private readonly settings: ServiceSettings;
   private asked = 0;
   private written = 0;
   private isWaiting = false;
   /** The key that the client has just read. */
   private read: string | undefined;
 
-  constructor(context: Context<Body, unknown>, settings: Settings) {
+  constructor(context: Context<Body, unknown>, settings: ServiceSettings) {
     this.context = context;
     this.settings = settings;
   }
@@ -55,7 +55,7 @@ export class ClientProcess implements Process<Body> {
    * Chooses the next access. The client reads a key before it writes it. Otherwise, a new value could cover up one that
    * was lost.
    */
-  private access(): Access {
+  private access(): KeyAccess {
     const { random } = this.context;
     const { read } = this;
     this.read = read !== undefined && random.chance(0.5) ? undefined : random.pick(this.settings.keys);
@@ -66,7 +66,7 @@ export class ClientProcess implements Process<Body> {
    * Builds the next transaction. Its shape shows lost updates, read skew and write skew, and the order of each key's
    * values.
    */
-  private transaction(): Request {
+  private transaction(): ServiceRequest {
     const { random } = this.context;
     const { keys } = this.settings;
     const one = random.pick(keys)!;
@@ -78,7 +78,7 @@ export class ClientProcess implements Process<Body> {
   }
 
   /** No value is written twice, so a read shows which write it saw. */
-  private write(key: string): Access {
+  private write(key: string): KeyAccess {
     const { nodes, clients } = this.settings;
     return { type: 'write', key, value: this.context.node - nodes + 1 + clients * this.written++ };
   }

@@ -13,25 +13,25 @@ import {
   type CLIENT_PLACEHOLDERS,
   type SERVER_PLACEHOLDERS,
 } from '../../simulation/catalog/user-systems/service/placeholders.ts';
-import type { Settings } from '../../simulation/catalog/user-systems/service/definition.ts';
+import type { ServiceSettings } from '../../simulation/catalog/user-systems/service/definition.ts';
 import {
   describeAnswer,
   lineOf,
-  type Answer,
-  type Request,
+  type ServiceAnswer,
+  type ServiceRequest,
 } from '../../simulation/catalog/user-systems/service/operations.ts';
 import { Addresses } from './addresses.ts';
-import type { Caller } from './caller.ts';
+import type { ServiceCaller } from './caller.ts';
 import { serverOf } from './client-process.ts';
-import type { Command } from './command.ts';
-import type { Read } from './coverage.ts';
+import type { CommandTemplate } from './command.ts';
+import type { AnsweredRead } from './coverage.ts';
 import { FaultAudit, type AuditFindings, type DirectConnection } from './fault-audit.ts';
 import { HttpCaller } from './http-caller.ts';
 import type { Links } from './links.ts';
 import { Owners } from './owner.ts';
 import { HOST, isListening } from './ports.ts';
 import { ProgramCaller } from './program-caller.ts';
-import { Server } from './server.ts';
+import { ServerProcess } from './server.ts';
 
 /** How long a service may take until it answers, and how often we look, in milliseconds. */
 const STARTING = 30_000;
@@ -40,27 +40,27 @@ const POLL = 50;
 const INSPECTION = 250;
 
 /** What a run needs of a cluster. Tests bring one without processes. */
-export interface Service extends Pick<
+export interface ServiceCluster extends Pick<
   Cluster,
   'error' | 'start' | 'follow' | 'call' | 'stop' | 'findings' | 'sampleOf'
 > {
-  readonly servers: readonly Omit<Server, 'group' | 'lastWords' | 'stop'>[];
+  readonly servers: readonly Omit<ServerProcess, 'group' | 'lastWords' | 'stop'>[];
 }
 
 export class Cluster {
-  readonly servers: Server[] = [];
+  readonly servers: ServerProcess[] = [];
   /** The first thing that went wrong with a program. It ends the run. */
   error: Error | undefined;
   private readonly system: Scene['system'];
-  private readonly settings: Settings;
+  private readonly settings: ServiceSettings;
   private readonly addresses: Addresses;
-  private readonly callers = new Map<NodeId, Caller>();
+  private readonly callers = new Map<NodeId, ServiceCaller>();
   private readonly owners = new Owners(() => this.servers.flatMap(({ group }) => group ?? []));
   private readonly audit: FaultAudit;
   private inspections: NodeJS.Timeout | undefined;
   private disks: ScratchFolder | undefined;
 
-  constructor(system: Scene['system'], settings: Settings, links: Links) {
+  constructor(system: Scene['system'], settings: ServiceSettings, links: Links) {
     this.system = system;
     this.settings = settings;
     this.addresses = new Addresses(settings, links);
@@ -105,7 +105,7 @@ export class Cluster {
     this.inspections ??= setInterval(() => void this.inspect().catch(fail), INSPECTION);
   }
 
-  call(client: NodeId, request: Request): Promise<Answer> {
+  call(client: NodeId, request: ServiceRequest): Promise<ServiceAnswer> {
     return this.audit.watch(client, request, () => this.callers.get(client)!.call(request));
   }
 
@@ -118,7 +118,7 @@ export class Cluster {
   }
 
   /** The raw answer behind a read; undefined if a client program has parsed it. */
-  sampleOf({ operation, key, value }: Read): string | undefined {
+  sampleOf({ operation, key, value }: AnsweredRead): string | undefined {
     return this.callers.get(operation.client)!.sampleOf?.(key, value);
   }
 
@@ -140,10 +140,10 @@ export class Cluster {
     }
     for (const key of settings.keys) {
       if (signal.aborted) return undefined;
-      const read: Request = { type: 'read', key };
-      const request: Request = settings.hasTransactions ? { type: 'transaction', accesses: [read] } : read;
+      const read: ServiceRequest = { type: 'read', key };
+      const request: ServiceRequest = settings.hasTransactions ? { type: 'transaction', accesses: [read] } : read;
       const answers = await Promise.all([...this.callers.keys()].map((client) => this.call(client, request)));
-      const answered = (answer: Answer): string => `“${lineOf(request)}” gets: ${describeAnswer(answer)}.`;
+      const answered = (answer: ServiceAnswer): string => `“${lineOf(request)}” gets: ${describeAnswer(answer)}.`;
       const old = answers.find((answer) => answer.type === 'ok' && answer.values[0] !== null);
       if (old)
         throw new ProgramError(
@@ -154,7 +154,7 @@ export class Cluster {
     return undefined;
   }
 
-  private server(node: NodeId, disk: string): Server {
+  private server(node: NodeId, disk: string): ServerProcess {
     const { addresses, settings, system } = this;
     const name = settings.names[node]!;
     const ports = addresses.portsOf(node);
@@ -169,10 +169,10 @@ export class Cluster {
       dir: disk,
     };
     const command = this.command(system.program!, node, values);
-    return new Server({ name, command, ports, disk, failed: (error) => (this.error ??= error) });
+    return new ServerProcess({ name, command, ports, disk, failed: (error) => (this.error ??= error) });
   }
 
-  private caller(node: NodeId): Caller {
+  private caller(node: NodeId): ServiceCaller {
     const { addresses, settings } = this;
     const client = this.system.client!;
     const server = serverOf(node, settings);
@@ -192,7 +192,7 @@ export class Cluster {
     return new HttpCaller({ client, port, portFor, timeout: settings.timeout / MILLISECOND });
   }
 
-  private command(text: string, node: NodeId, values: Readonly<Record<string, string>>): Command {
+  private command(text: string, node: NodeId, values: Readonly<Record<string, string>>): CommandTemplate {
     const valueOf = (placeholder: string): string =>
       values[placeholder] ?? this.addresses.addressOfName(node, placeholder);
     return { text, folder: this.system.folder ?? '.', valueOf };

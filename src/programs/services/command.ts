@@ -6,7 +6,7 @@ import { fillPlaceholders } from '../../simulation/catalog/user-systems/service/
 const QUOTED_LINES = 8;
 const LONGEST_QUOTE = 300;
 
-export interface Command {
+export interface CommandTemplate {
   /** The command line, with its placeholders not yet filled in. */
   readonly text: string;
   readonly folder: string;
@@ -34,7 +34,7 @@ export function quoted(text: string): string {
   return line.length <= LONGEST_QUOTE ? line : `${line.slice(0, LONGEST_QUOTE)}…`;
 }
 
-export function start({ text, folder, valueOf }: Command, listener: Listener): Started {
+export function start({ text, folder, valueOf }: CommandTemplate, listener: Listener): Started {
   // The words are split first, so a folder with a space stays one argument.
   const [file = '', ...args] = parseCommand(text, folder).map((word) => fillPlaceholders(word, valueOf));
   const log: string[] = [];

@@ -3,8 +3,12 @@ import type { NodeId } from '../../engine/sim/process.ts';
 import type { Action } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import { formatTime, inWords } from '../../simulation/catalog/kit/format.ts';
-import type { Settings } from '../../simulation/catalog/user-systems/service/definition.ts';
-import { accessesOf, type Answer, type Request } from '../../simulation/catalog/user-systems/service/operations.ts';
+import type { ServiceSettings } from '../../simulation/catalog/user-systems/service/definition.ts';
+import {
+  accessesOf,
+  type ServiceAnswer,
+  type ServiceRequest,
+} from '../../simulation/catalog/user-systems/service/operations.ts';
 import { serverOf } from './client-process.ts';
 import type { Links } from './links.ts';
 
@@ -34,7 +38,7 @@ const USE_PROXIES =
   'Let servers reach each other only at {peers} or {n0}, {n1}, …. If they announce their own addresses, let them announce {address}, and set "addresses per-node".';
 
 export class FaultAudit {
-  private readonly settings: Settings;
+  private readonly settings: ServiceSettings;
   private readonly links: Links;
   private readonly servers: readonly NodeId[];
   private readonly pairs: readonly Pair[];
@@ -52,7 +56,7 @@ export class FaultAudit {
   /** The first finding of each kind. */
   private readonly evaded = new Map<string, string>();
 
-  constructor(settings: Settings, links: Links) {
+  constructor(settings: ServiceSettings, links: Links) {
     this.settings = settings;
     this.links = links;
     this.servers = Array.from({ length: settings.nodes }, (_, node) => node);
@@ -111,7 +115,7 @@ export class FaultAudit {
    * Makes a client's call. If a value crosses a cut, the servers have another way to each other, however short their
    * connections are.
    */
-  async watch(client: NodeId, request: Request, call: () => Promise<Answer>): Promise<Answer> {
+  async watch(client: NodeId, request: ServiceRequest, call: () => Promise<ServiceAnswer>): Promise<ServiceAnswer> {
     const { settings, epoch } = this;
     const [accesses, since] = [accessesOf(request), this.links.sends];
     for (const access of accesses)

@@ -4,8 +4,13 @@ import { request as send, type IncomingMessage } from 'node:http';
 import type { HttpCall, HttpClient } from '../../engine/scene/scene.ts';
 import { ProgramError } from '../runtime/program.ts';
 import { placeholdersIn, fillPlaceholders } from '../../simulation/catalog/user-systems/service/placeholders.ts';
-import type { Access, Answer, Content, Request } from '../../simulation/catalog/user-systems/service/operations.ts';
-import { parseContent, type Caller } from './caller.ts';
+import type {
+  KeyAccess,
+  ServiceAnswer,
+  KeyContent,
+  ServiceRequest,
+} from '../../simulation/catalog/user-systems/service/operations.ts';
+import { parseContent, type ServiceCaller } from './caller.ts';
 import { quoted } from './command.ts';
 import { HOST } from './ports.ts';
 
@@ -30,7 +35,7 @@ interface Response {
   readonly body: string;
 }
 
-export class HttpCaller implements Caller {
+export class HttpCaller implements ServiceCaller {
   private readonly plan: HttpPlan;
   private readonly samples = new Map<string, string>();
   private readonly open = new Set<AbortController>();
@@ -39,9 +44,9 @@ export class HttpCaller implements Caller {
     this.plan = plan;
   }
 
-  async call(request: Request): Promise<Answer> {
+  async call(request: ServiceRequest): Promise<ServiceAnswer> {
     // The compiler refuses transactions over HTTP.
-    const access = request as Access;
+    const access = request as KeyAccess;
     const stop = new AbortController();
     const timer = setTimeout(() => stop.abort(), this.plan.timeout);
     this.open.add(stop);
@@ -63,7 +68,7 @@ export class HttpCaller implements Caller {
     }
   }
 
-  sampleOf(key: string, value: Content): string | undefined {
+  sampleOf(key: string, value: KeyContent): string | undefined {
     return this.samples.get(`${key} ${value}`);
   }
 
@@ -71,7 +76,7 @@ export class HttpCaller implements Caller {
     for (const stop of this.open) stop.abort();
   }
 
-  private async follow(access: Access, signal: AbortSignal): Promise<Response> {
+  private async follow(access: KeyAccess, signal: AbortSignal): Promise<Response> {
     const { client, port, portFor } = this.plan;
     const { method, path, body } = client[access.type];
     const content =
@@ -96,7 +101,7 @@ export class HttpCaller implements Caller {
   }
 
   /** Interprets a response. Only a client error (4xx) proves that a write had no effect. */
-  private answerTo({ type }: Access, { status, body }: Response): Answer {
+  private answerTo({ type }: KeyAccess, { status, body }: Response): ServiceAnswer {
     const { read, write } = this.plan.client;
     if (type === 'read' && status === 404) return { type: 'ok', values: [null] };
     if (status >= 200 && status < 300)
@@ -112,7 +117,7 @@ function describeError({ code, message }: NodeJS.ErrnoException): string {
   return code === 'ECONNRESET' || code === 'EPIPE' ? 'the connection closed before the answer' : message;
 }
 
-function valueOf(placeholder: string, access: Access): string {
+function valueOf(placeholder: string, access: KeyAccess): string {
   const text = placeholder.startsWith('value') && access.type === 'write' ? String(access.value) : access.key;
   return placeholder.endsWith(':base64') ? Buffer.from(text).toString('base64') : text;
 }
@@ -138,7 +143,7 @@ function typeOf(content: string): string {
 }
 
 /** Extracts the value from a read's response, and undoes the encoding that writes apply. */
-function contentIn(body: string, { field }: HttpCall, write: HttpCall): Content {
+function contentIn(body: string, { field }: HttpCall, write: HttpCall): KeyContent {
   const text = fieldIn(body, field);
   const isEncoded = parseContent(text) !== null && placeholdersIn(write.path, write.body).includes('value:base64');
   return parseContent(isEncoded ? Buffer.from(text, 'base64').toString() : text);

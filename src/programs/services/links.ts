@@ -4,7 +4,7 @@ import type { Network } from '../../engine/sim/network.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import { Random } from '../../engine/sim/random.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../engine/sim/time.ts';
-import type { Way, Ways } from './proxy.ts';
+import type { LinkDirection, Ways } from './proxy.ts';
 
 /** TCP sends a lost packet again. Linux waits at least this long before it does. */
 const RETRANSMISSION: Micros = 200 * MILLISECOND;
@@ -14,7 +14,7 @@ const WINDOW = 1_000_000;
 /** The window of a link that only delays: its throughput is at most this much divided by its latency. */
 const DELAYED_WINDOW = 64_000_000;
 
-export interface Traffic {
+export interface LinkTraffic {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly bytes: number;
@@ -35,7 +35,7 @@ export class Links {
   private readonly random: Random;
   /** The time at which each link with a bandwidth has sent everything that it was given. */
   private readonly freeAt = new Map<string, Micros>();
-  private readonly traffic = new Map<string, Traffic>();
+  private readonly traffic = new Map<string, LinkTraffic>();
 
   constructor(servers: number, network: () => Network, seed: number) {
     this.servers = Array.from({ length: servers }, (_, node) => node);
@@ -49,7 +49,7 @@ export class Links {
    */
   between(from: NodeId | undefined, to: NodeId): Ways {
     if (from === undefined) {
-      const way: Way = {
+      const way: LinkDirection = {
         isCut: () => this.isIsolated(to),
         send: (bytes) => this.sendForUnknown(to, bytes) / MILLISECOND,
         window: () => this.window(to, to),
@@ -102,13 +102,13 @@ export class Links {
   }
 
   /** What servers have sent each other since the last call. */
-  takeTraffic(): readonly Traffic[] {
+  takeTraffic(): readonly LinkTraffic[] {
     const traffic = [...this.traffic.values()];
     this.traffic.clear();
     return traffic;
   }
 
-  private way(from: NodeId, to: NodeId): Way {
+  private way(from: NodeId, to: NodeId): LinkDirection {
     const isBetweenServers = this.servers.includes(from) && this.servers.includes(to);
     return {
       isCut: () => this.isCut(from, to),

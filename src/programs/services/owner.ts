@@ -5,7 +5,7 @@ import { readProcessTable, findProcessTree, unlessGone } from '../../shared/os/p
 import { runToEnd } from '../../shared/os/run-to-end.ts';
 
 /** An open connection of a process group or its descendants, with the ports as that group sees them. */
-export interface Connection {
+export interface OpenConnection {
   readonly group: number;
   readonly own: number;
   readonly other: number;
@@ -14,7 +14,7 @@ export interface Connection {
 export class Owners {
   private readonly groups: () => readonly number[];
   private running: Promise<unknown> = Promise.resolve();
-  private next: Promise<readonly Connection[]> | undefined;
+  private next: Promise<readonly OpenConnection[]> | undefined;
 
   /** @param groups the process groups that may be calling */
   constructor(groups: () => readonly number[]) {
@@ -31,7 +31,7 @@ export class Owners {
     return ((await find()) ?? (await find()))?.group;
   }
 
-  connections(): Promise<readonly Connection[]> {
+  connections(): Promise<readonly OpenConnection[]> {
     // A search takes a while, so all requests that arrive during one share the next.
     return (this.next ??= this.running.then(() => {
       this.next = undefined;
@@ -48,7 +48,7 @@ function groupsByProcess(groups: readonly number[]): ReadonlyMap<number, number>
   return new Map(groups.flatMap((group) => findProcessTree([group], table).map(({ pid }) => [pid, group] as const)));
 }
 
-async function readConnectionsFromProc(groups: readonly number[]): Promise<readonly Connection[]> {
+async function readConnectionsFromProc(groups: readonly number[]): Promise<readonly OpenConnection[]> {
   const owners = readSockets(groups);
   const portOf = (address = ''): number => Number.parseInt(address.split(':')[1] ?? '', 16);
   // Java reaches 127.0.0.1 through sockets for IPv6.
@@ -81,7 +81,7 @@ function readSockets(groups: readonly number[]): ReadonlyMap<string | undefined,
  * Lists the TCP connections of process groups with `lsof`, for macOS and the BSDs. A line `p123` is followed by lines
  * such as `n127.0.0.1:50001->127.0.0.1:40001`.
  */
-export async function listConnectionsWithLsof(groups: readonly number[]): Promise<readonly Connection[]> {
+export async function listConnectionsWithLsof(groups: readonly number[]): Promise<readonly OpenConnection[]> {
   const owners = groupsByProcess(groups);
   if (owners.size === 0) return [];
   const pids = [...owners.keys()].join();

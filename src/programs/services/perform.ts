@@ -6,13 +6,13 @@ import type { SceneFailure } from '../../engine/scene/failure.ts';
 import type { SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { RunRecord } from '../../engine/sim/recorded-process.ts';
-import type { Clock } from '../runtime/program.ts';
+import type { ProgramClock } from '../runtime/program.ts';
 import { realClock } from '../runtime/real-clock.ts';
 import type { Perform, Performance } from '../runtime/scene-worker.ts';
 import { storedLearnerRun } from '../../simulation/sessions/learner/stored.ts';
 import type { StoredRun } from '../../simulation/sessions/stored-run.ts';
-import type { Breach } from '../../simulation/catalog/user-systems/service/verdict.ts';
-import { Account, sentenceOf } from './account.ts';
+import type { ConsistencyBreach } from '../../simulation/catalog/user-systems/service/verdict.ts';
+import { RunAccount, sentenceOf } from './account.ts';
 import { Cluster } from './cluster.ts';
 import { ServiceRun, type CreateService } from './service-run.ts';
 
@@ -28,14 +28,14 @@ export async function performScene(
   scene: Scene,
   seed: number,
   create: CreateService,
-  clock: Clock,
+  clock: ProgramClock,
   signal: AbortSignal,
 ): Promise<Performance> {
   const run = new ServiceRun(scene, seed, create, clock);
   const error = await run.run(signal);
   const { scenery, record, settings, cluster } = run;
   const { idle, ...findings } = cluster.findings(Boolean(scene.faults));
-  const account = new Account(scenery.run, settings, {
+  const account = new RunAccount(scenery.run, settings, {
     ...findings,
     idle: [...missingFaults(scene, record.schedule).map(({ text }) => text), ...idle],
     sampleOf: (read) => cluster.sampleOf(read),
@@ -82,7 +82,7 @@ function withdrawHistoryClaims(
 function buildStoredRun(
   scene: Scene,
   record: RunRecord,
-  account: Account,
+  account: RunAccount,
   failure: SceneFailure | undefined,
 ): Promise<StoredRun> {
   const breach = findBreach(failure, scene, account.verdict?.breaches ?? []);
@@ -108,8 +108,8 @@ function buildStoredRun(
 function findBreach(
   failure: SceneFailure | undefined,
   { claims }: Scene,
-  breaches: readonly Breach[],
-): Breach | undefined {
+  breaches: readonly ConsistencyBreach[],
+): ConsistencyBreach | undefined {
   if (!failure) return breaches[0];
   const condition = failure.claim === null ? undefined : conditionOf(claims[failure.claim]!);
   if (condition?.kind !== 'history') return undefined;

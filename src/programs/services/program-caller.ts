@@ -3,34 +3,34 @@ import { ProgramError } from '../runtime/program.ts';
 import {
   accessesOf,
   lineOf,
-  type Answer,
-  type Request,
+  type ServiceAnswer,
+  type ServiceRequest,
 } from '../../simulation/catalog/user-systems/service/operations.ts';
-import { parseContent, type Caller } from './caller.ts';
-import { quoted, start, type Command, type Started } from './command.ts';
+import { parseContent, type ServiceCaller } from './caller.ts';
+import { quoted, start, type CommandTemplate, type Started } from './command.ts';
 
 /** A program that hasn't answered for this many milliseconds is replaced. It includes the time that it takes to start. */
 const PATIENCE = 10_000;
 
-export class ProgramCaller implements Caller {
+export class ProgramCaller implements ServiceCaller {
   private readonly name: string;
-  private readonly command: Command;
+  private readonly command: CommandTemplate;
   private program: Started | undefined;
   /** Settles the open call. It gets a line that the program has printed, or what happened instead. */
-  private settle: ((outcome: string | Answer | ProgramError) => void) | undefined;
+  private settle: ((outcome: string | ServiceAnswer | ProgramError) => void) | undefined;
   private hasAnswered = false;
 
-  constructor(name: string, command: Command) {
+  constructor(name: string, command: CommandTemplate) {
     this.name = `The program of ${name}`;
     this.command = command;
   }
 
-  async call(request: Request): Promise<Answer> {
+  async call(request: ServiceRequest): Promise<ServiceAnswer> {
     if (this.settle) return { type: 'fail', error: 'the client program is still working on an earlier request' };
     const program = (this.program ??= this.start());
     const silence = `hasn't answered “${lineOf(request)}”. It should print a line such as “ok”, and flush it.`;
     const timer = setTimeout(() => this.drop(silence + program.lastWords()), PATIENCE);
-    const outcome = await new Promise<string | Answer | ProgramError>((resolve) => {
+    const outcome = await new Promise<string | ServiceAnswer | ProgramError>((resolve) => {
       this.settle = resolve;
       program.write(lineOf(request));
     });
@@ -62,7 +62,7 @@ export class ProgramCaller implements Caller {
     this.end();
   }
 
-  private answerIn(line: string, request: Request): Answer {
+  private answerIn(line: string, request: ServiceRequest): ServiceAnswer {
     const [first = '', ...words] = line.trim().split(/\s+/);
     const type = first.toLowerCase();
     const reads = accessesOf(request).filter((access) => access.type === 'read').length;

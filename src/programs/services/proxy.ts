@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { HOST, isListening, listen, listenOutside } from './ports.ts';
 
 /** One direction between two nodes. */
-export interface Way {
+export interface LinkDirection {
   isCut(): boolean;
   /** Sends some bytes. @returns the milliseconds until they arrive */
   send(bytes: number): number;
@@ -13,8 +13,8 @@ export interface Way {
 }
 
 export interface Ways {
-  readonly there: Way;
-  readonly back: Way;
+  readonly there: LinkDirection;
+  readonly back: LinkDirection;
 }
 
 /** Some programs open a new connection for each attempt, and all of them wait for a cut to be mended. */
@@ -93,7 +93,7 @@ export class Proxy {
  * Forwards one socket's bytes to another. It keeps their order and loses nothing, like TCP. The end of a connection
  * travels behind its last bytes.
  */
-function relay(source: Socket, sink: Socket, way: Way): void {
+function relay(source: Socket, sink: Socket, way: LinkDirection): void {
   const queue: { readonly due: number; readonly arrive: () => void }[] = [];
   let underWay = 0;
   const flush = (): void => {

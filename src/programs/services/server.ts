@@ -3,7 +3,7 @@ import { mkdir, rm } from 'node:fs/promises';
 import { setTimeout as delay } from 'node:timers/promises';
 import { LoggedState } from '../runtime/logged-state.ts';
 import { ProgramError } from '../runtime/program.ts';
-import { quoted, start, type Command, type Started } from './command.ts';
+import { quoted, start, type CommandTemplate, type Started } from './command.ts';
 import { probePort } from './ports.ts';
 
 /** How long a process may take to end and give up its ports, and how often we look, in milliseconds. */
@@ -14,14 +14,14 @@ const MAX_FIELDS = 20;
 
 export interface ServerPlan {
   readonly name: string;
-  readonly command: Command;
+  readonly command: CommandTemplate;
   readonly ports: readonly number[];
   /** The server's disk: a folder that survives crashes. */
   readonly disk: string;
   readonly failed: (error: Error) => void;
 }
 
-export class Server {
+export class ServerProcess {
   /** Called when the server logs fields, which conditions may depend on. */
   onFields: ((hasNewRole: boolean) => void) | undefined;
   private crashes = 0;

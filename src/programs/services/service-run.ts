@@ -2,24 +2,24 @@
 import { drawSceneFaults, SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
-import { RecordedProcess, type RunRecord, type Turn } from '../../engine/sim/recorded-process.ts';
+import { RecordedProcess, type RunRecord, type ProcessReaction } from '../../engine/sim/recorded-process.ts';
 import type { Action } from '../../engine/sim/schedule.ts';
 import type { NodeSpec, System } from '../../engine/sim/system.ts';
 import { MILLISECOND, type Micros } from '../../engine/sim/time.ts';
 import { driverOf, Pacer, type Output } from '../runtime/pacer.ts';
 import type { Body, Packet } from '../runtime/packet.ts';
 import { DESCRIBED, ProgramNode } from '../runtime/program-node.ts';
-import type { Clock } from '../runtime/program.ts';
+import type { ProgramClock } from '../runtime/program.ts';
 import {
   NO_DELAY,
   serviceSimulation,
   settingsOf,
   SIMULATED_FAULTS,
-  type Settings,
+  type ServiceSettings,
 } from '../../simulation/catalog/user-systems/service/definition.ts';
-import type { Request } from '../../simulation/catalog/user-systems/service/operations.ts';
+import type { ServiceRequest } from '../../simulation/catalog/user-systems/service/operations.ts';
 import { ClientProcess } from './client-process.ts';
-import type { Service } from './cluster.ts';
+import type { ServiceCluster } from './cluster.ts';
 import { Links } from './links.ts';
 
 /** The bytes that one server sends another within this time are recorded as one message. */
@@ -33,27 +33,27 @@ interface Sent extends Output {
   readonly life: number;
 }
 
-export type CreateService = (settings: Settings, links: Links) => Service;
+export type CreateService = (settings: ServiceSettings, links: Links) => ServiceCluster;
 
 export class ServiceRun {
-  readonly settings: Settings;
+  readonly settings: ServiceSettings;
   readonly scenery: SceneRun<Body>;
-  readonly cluster: Service;
+  readonly cluster: ServiceCluster;
   printed: Sent[] = [];
   private readonly until: Micros;
   private readonly seed: number;
-  private readonly clock: Clock;
+  private readonly clock: ProgramClock;
   private readonly links: Links;
   private readonly pacer: Pacer<Sent>;
   /** The recorded turns of each node, life by life. */
-  private readonly lives: readonly Turn[][][];
+  private readonly lives: readonly ProcessReaction[][][];
   /** The latest request of each client that has reached its server. */
   private readonly served = new Map<NodeId, number>();
   /** How many lines with fields each server has logged since traffic was last recorded. */
   private readonly logged = new Map<NodeId, number>();
   private trafficDue: Micros = TRAFFIC_INTERVAL;
 
-  constructor(scene: Scene, seed: number, create: CreateService, clock: Clock) {
+  constructor(scene: Scene, seed: number, create: CreateService, clock: ProgramClock) {
     const settings = settingsOf(scene.system.parameters);
     this.settings = settings;
     this.until = scene.until;
@@ -131,7 +131,7 @@ export class ServiceRun {
       name,
       kind: node < nodes ? 'server' : 'client',
       create: (context, life) => {
-        const turns: Turn[] = (this.lives[node]![life - 1] = []);
+        const turns: ProcessReaction[] = (this.lives[node]![life - 1] = []);
         if (node >= nodes)
           return new RecordedProcess(context, (own) => new ClientProcess(own, settings), turns, DESCRIBED);
         const server = this.cluster.servers[node]!;
@@ -172,7 +172,7 @@ export class ServiceRun {
     if (typeof id !== 'number' || id <= (served.get(client) ?? 0)) return;
     served.set(client, id);
     const life = this.lives[node]!.length;
-    cluster.call(client, body as Request).then(
+    cluster.call(client, body as ServiceRequest).then(
       (answer) => this.send(node, life, client, { ...answer, in_reply_to: id }),
       (error: Error) => (cluster.error ??= error),
     );

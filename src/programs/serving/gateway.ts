@@ -7,7 +7,7 @@ import { groupOf, nodeOf, processOf, PROCESSES } from './layout.ts';
 /** The pause after a round in which no server has confirmed, in milliseconds. */
 const PAUSE = 25;
 
-export interface Operation {
+export interface GatewayOperation {
   readonly kind: 'get' | 'put' | 'append' | 'move';
   readonly key: string;
   readonly value: string;
@@ -28,7 +28,7 @@ export interface Confirmation {
  * A function that sends a request to a node.
  * @returns the node's reply; undefined if none came in time
  */
-export type Ask = (node: NodeId, request: Operation & Session) => Promise<unknown>;
+export type Ask = (node: NodeId, request: GatewayOperation & Session) => Promise<unknown>;
 
 export class Gateway {
   private readonly ask: Ask;
@@ -47,7 +47,11 @@ export class Gateway {
    * @param session the caller's own, if it wants to retry by itself
    * @returns undefined if the signal came first. The operation may still take effect
    */
-  async carryOut(operation: Operation, signal: AbortSignal, session?: Session): Promise<Confirmation | undefined> {
+  async carryOut(
+    operation: GatewayOperation,
+    signal: AbortSignal,
+    session?: Session,
+  ): Promise<Confirmation | undefined> {
     if (session) return this.repeat({ ...operation, ...session }, signal);
     const { client, seq } = this.idle.pop() ?? { client: randomBytes(6).toString('hex'), seq: 1 };
     const confirmation = await this.repeat({ ...operation, client, seq }, signal);
@@ -55,7 +59,7 @@ export class Gateway {
     return confirmation;
   }
 
-  private async repeat(request: Operation & Session, signal: AbortSignal): Promise<Confirmation | undefined> {
+  private async repeat(request: GatewayOperation & Session, signal: AbortSignal): Promise<Confirmation | undefined> {
     for (; !signal.aborted; await delay(PAUSE))
       for (const group of this.leaders.keys()) {
         const confirmation = await this.askGroup(group, request, signal);
@@ -66,7 +70,7 @@ export class Gateway {
 
   private async askGroup(
     group: number,
-    request: Operation & Session,
+    request: GatewayOperation & Session,
     signal: AbortSignal,
   ): Promise<Confirmation | undefined> {
     const first = this.leaders[group]!;

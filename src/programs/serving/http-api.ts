@@ -2,7 +2,7 @@
 import type { IncomingMessage, RequestListener } from 'node:http';
 import type { NodeId } from '../../engine/sim/process.ts';
 import { HOST } from '../services/ports.ts';
-import type { Gateway, Operation, Session } from './gateway.ts';
+import type { Gateway, GatewayOperation, Session } from './gateway.ts';
 import { groupOf, processOf } from './layout.ts';
 
 /** How long a client's request is retried, in milliseconds. */
@@ -11,7 +11,7 @@ export const PATIENCE = 5_000;
 const LARGEST_VALUE = 100_000;
 const LARGEST_MESSAGE = 100_000_000;
 
-const KINDS: Readonly<Record<string, Operation['kind']>> = {
+const KINDS: Readonly<Record<string, GatewayOperation['kind']>> = {
   'GET kv': 'get',
   'PUT kv': 'put',
   'POST kv': 'append',
@@ -71,7 +71,7 @@ async function handleRequest(request: IncomingMessage, backend: Backend, hungUp:
   const kind = KINDS[route];
   if (!kind || name === '')
     throw new Refusal(400, 'Use GET, PUT or POST on /kv/KEY, POST on /move/KEY?to=GROUP, or GET on /status.');
-  const operation: Operation = {
+  const operation: GatewayOperation = {
     kind,
     key: keyIn(name),
     value: kind === 'put' || kind === 'append' ? await readBody(request, LARGEST_VALUE) : '',

@@ -12,7 +12,7 @@ export interface Ending {
   readonly stderr: string;
 }
 
-export interface RunOptions extends Pick<SpawnOptions, 'cwd' | 'env' | 'signal'> {
+export interface RunToEndOptions extends Pick<SpawnOptions, 'cwd' | 'env' | 'signal'> {
   /** The tool's time limit, in milliseconds. */
   readonly timeout: number;
 }
@@ -23,7 +23,7 @@ const KEPT = 1_000_000;
 const DRAIN_MS = 1_000;
 
 /** Runs a tool until it ends. It also ends what the tool has started, where the system allows that. Never rejects. */
-export async function runToEnd(command: readonly string[], options: RunOptions): Promise<Ending> {
+export async function runToEnd(command: readonly string[], options: RunToEndOptions): Promise<Ending> {
   try {
     return await run(command, options);
   } catch (error) {
@@ -36,7 +36,7 @@ export async function runToEnd(command: readonly string[], options: RunOptions):
 
 async function run(
   [file = '', ...args]: readonly string[],
-  { timeout, signal, ...options }: RunOptions,
+  { timeout, signal, ...options }: RunToEndOptions,
 ): Promise<Ending> {
   const group = new ProcessGroup(file, args, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
   const { leader } = group;

@@ -6,7 +6,7 @@ import { isOnDisk } from './platform.ts';
 import { realPath, SYSTEM } from './real-path.ts';
 
 /** An absolute path, or a URI such as VS Code's. The file doesn't have to exist. */
-export type Place =
+export type FileLocation =
   | string
   | { readonly scheme: string; readonly authority: string; readonly path: string; readonly fsPath: string };
 
@@ -24,16 +24,17 @@ interface Route {
  * @param followLinks gives a path's real path
  */
 export function comparisonsOn(system: string, followLinks: (file: string) => string) {
-  const written = (place: Place): Route => routeOf(place, system, (file) => file);
-  const real = (place: Place): Route => routeOf(place, system, followLinks);
-  const pathInside = (folder: Place, place: Place): string | undefined =>
+  const written = (place: FileLocation): Route => routeOf(place, system, (file) => file);
+  const real = (place: FileLocation): Route => routeOf(place, system, followLinks);
+  const pathInside = (folder: FileLocation, place: FileLocation): string | undefined =>
     pathBetween(written(folder), written(place)) ?? pathBetween(real(folder), real(place));
   return {
     pathInside,
-    identityOf: (place: Place): string => real(place).keys.join('/'),
-    isSameFile: (one: Place, other: Place): boolean => pathInside(one, other) === '',
-    isInside: (folder: Place, place: Place): boolean => pathInside(folder, place) !== undefined,
-    staysInside: (folder: Place, place: Place): boolean => pathBetween(real(folder), real(place)) !== undefined,
+    identityOf: (place: FileLocation): string => real(place).keys.join('/'),
+    isSameFile: (one: FileLocation, other: FileLocation): boolean => pathInside(one, other) === '',
+    isInside: (folder: FileLocation, place: FileLocation): boolean => pathInside(folder, place) !== undefined,
+    staysInside: (folder: FileLocation, place: FileLocation): boolean =>
+      pathBetween(real(folder), real(place)) !== undefined,
   };
 }
 
@@ -54,7 +55,7 @@ function pathBetween(folder: Route, place: Route): string | undefined {
   return isBelow ? place.names.slice(folder.keys.length).join('/') : undefined;
 }
 
-function routeOf(place: Place, system: string, resolve: (file: string) => string): Route {
+function routeOf(place: FileLocation, system: string, resolve: (file: string) => string): Route {
   if (typeof place !== 'string' && !isOnDisk(place)) {
     // Only its provider knows the rules of another file system, so names have to match exactly.
     const names = [`${place.scheme}://${place.authority.toLowerCase()}`, ...namesIn(place.path)];

@@ -1,7 +1,7 @@
 /** The scales and units of a back-of-the-envelope estimate, as people abbreviate them. */
 
 /** A size in bytes and seconds, with the exponents of those two. A scale such as "million" has neither. */
-export interface Unit {
+export interface MeasurementUnit {
   readonly size: number;
   readonly data: number;
   readonly time: number;
@@ -86,7 +86,7 @@ const SLANG: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** All that a word can mean, the likeliest first: `B` is a billion or a byte, and `m` a million or a minute. */
-export function parseUnits(word: string): Unit[] {
+export function parseUnits(word: string): MeasurementUnit[] {
   const scale = scaleNamed(word);
   const seconds = word === 'M' ? undefined : secondsIn(word);
   return [
@@ -96,7 +96,7 @@ export function parseUnits(word: string): Unit[] {
   ];
 }
 
-function parseDataUnits(word: string): Unit[] {
+function parseDataUnits(word: string): MeasurementUnit[] {
   const { letter, binary, name = '', base, rate } = DATA.exec(word)?.groups ?? {};
   if (base === undefined) return [];
   const power = letter ? PREFIXES.indexOf(letter.toUpperCase()) : PREFIX_NAMES.indexOf(name.toLowerCase());

@@ -2,7 +2,7 @@
 import { UserError } from '../../shared/util/user-error.ts';
 import type { SearchProblem } from '../../engine/check/search/goals.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import type { Stage } from '../../engine/scene/vocabulary.ts';
+import type { SceneSetup } from '../../engine/scene/vocabulary.ts';
 import type { System } from '../../engine/sim/system.ts';
 import type { SimulationDefinition, Values } from './kit/definition.ts';
 import { resolveValues } from './parameters.ts';
@@ -44,7 +44,7 @@ export function valuesIn({ parameters }: SimulationDefinition<unknown>, { system
 }
 
 /** `stageFor` with a definition that is loaded already. A saved page has no registry to look it up in. */
-export function buildStage(definition: SimulationDefinition<unknown>, scene: Scene, seed: number): Stage<unknown> {
+export function buildStage(definition: SimulationDefinition<unknown>, scene: Scene, seed: number): SceneSetup<unknown> {
   const { undisturbed, searched } = scene.system;
   const values = valuesIn(definition, scene, seed);
   const built = buildSystem(definition, values, searched);

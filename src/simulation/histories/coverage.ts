@@ -1,11 +1,11 @@
 /** Counts what a history has put to the test. A history in which no result depends on a write satisfies every model. */
-import type { RawOperation, Value } from '../../engine/check/import/events.ts';
-import type { Workload } from '../../engine/check/import/workloads.ts';
+import type { RawOperation, PlainValue } from '../../engine/check/import/events.ts';
+import type { ImportedWorkload } from '../../engine/check/import/workloads.ts';
 import type { Content } from '../../engine/check/linearizability/model-types.ts';
 import type { HistoryFinding } from './finding.ts';
 
 /** The number of operations whose result shows the effect of another. */
-export function countObservations({ name, history, sources }: Workload, initial: Content = null): number {
+export function countObservations({ name, history, sources }: ImportedWorkload, initial: Content = null): number {
   return history.filter(({ output }, id) => {
     if (output === undefined) return false;
     const { f } = sources[id]!;
@@ -37,7 +37,7 @@ export function countObservations({ name, history, sources }: Workload, initial:
 
 /** The number of committed transactions that read a written value. */
 export function countTransactionObservations(operations: readonly RawOperation[], initial: Content = null): number {
-  const readsBack = (step: Value): boolean =>
+  const readsBack = (step: PlainValue): boolean =>
     Array.isArray(step) && (step[0] === 'r' || step[0] === 'read') && isWritten(step[2] ?? null, initial);
   return operations.filter(({ outcome, result }) => outcome === 'ok' && Array.isArray(result) && result.some(readsBack))
     .length;

@@ -1,16 +1,16 @@
 /** Suggests an option if the history is valid under another interpretation of its file. */
-import { TRANSACTION, type RawOperation, type Value } from '../../engine/check/import/events.ts';
+import { TRANSACTION, type RawOperation, type PlainValue } from '../../engine/check/import/events.ts';
 import type { WorkloadName, WorkloadOptions } from '../../engine/check/import/workloads.ts';
 import type { Content } from '../../engine/check/linearizability/model-types.ts';
 import type { HistoryVerdict } from './finding.ts';
 import { show } from './words.ts';
 
-export interface Reading extends WorkloadOptions {
+export interface HistoryReading extends WorkloadOptions {
   readonly model?: WorkloadName | undefined;
 }
 
 /** An option under which the history holds. */
-export interface Hint {
+export interface HistoryHint {
   /** A clause such as `The history holds if 0 is there at first`. */
   readonly finding: string;
   readonly option: 'initial' | 'failedCas' | 'model';
@@ -24,16 +24,16 @@ export interface Hint {
  */
 export function findHint(
   operations: readonly RawOperation[],
-  told: Reading,
-  judge: (reading: Reading) => HistoryVerdict,
-): Hint | undefined {
+  told: HistoryReading,
+  judge: (reading: HistoryReading) => HistoryVerdict,
+): HistoryHint | undefined {
   return suggestReadings(operations, told).find(({ reading }) => judge(reading) === 'holds')?.hint;
 }
 
 function suggestReadings(
   operations: readonly RawOperation[],
-  told: Reading,
-): { readonly reading: Reading; readonly hint: Hint }[] {
+  told: HistoryReading,
+): { readonly reading: HistoryReading; readonly hint: HistoryHint }[] {
   const uses = (...names: readonly string[]) => operations.some(({ f }) => names.includes(f));
   const initial = told.initial === undefined && uses('read', TRANSACTION) ? findFirstRead(operations) : undefined;
   const isForeign =
@@ -86,9 +86,9 @@ function findFirstRead(operations: readonly RawOperation[]): Content | undefined
     if (outcome !== 'ok' || (f !== 'read' && f !== TRANSACTION)) continue;
     const found =
       f === TRANSACTION
-        ? (result as readonly (readonly Value[])[]).find(([op]) => op === 'r' || op === 'read')?.[2]
+        ? (result as readonly (readonly PlainValue[])[]).find(([op]) => op === 'r' || op === 'read')?.[2]
         : Array.isArray(result)
-          ? (result as readonly Value[]).at(-1)
+          ? (result as readonly PlainValue[]).at(-1)
           : result;
     if (typeof found === 'number' || typeof found === 'string') return found;
   }

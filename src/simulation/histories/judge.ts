@@ -12,11 +12,11 @@ import {
   type WorkloadName,
   type WorkloadOptions,
 } from '../../engine/check/import/workloads.ts';
-import type { Budget } from '../../engine/check/linearizability/check.ts';
+import type { LinearizabilityBudget } from '../../engine/check/linearizability/check.ts';
 import { LEVEL_NAMES } from '../../engine/check/transactions/levels.ts';
 import { countObservations, countTransactionObservations, unlessVacuous } from './coverage.ts';
 import type { HistoryFinding } from './finding.ts';
-import { findHint, type Hint } from './hints.ts';
+import { findHint, type HistoryHint } from './hints.ts';
 import { OBJECT_CONSISTENCIES, type Limits } from './objects.ts';
 import { checkIsolation, isLevel } from './transactions.ts';
 import { formatCounts } from './words.ts';
@@ -32,14 +32,14 @@ export interface JudgeOptions extends Limits, WorkloadOptions {
   readonly format?: HistoryFormat | undefined;
 }
 
-export interface Judged {
+export interface HistoryJudgment {
   readonly finding: HistoryFinding;
   readonly about: About;
   /** Suggests an option under which the history would hold. */
-  readonly hint: Hint | undefined;
+  readonly hint: HistoryHint | undefined;
 }
 
-interface Checked extends Pick<Judged, 'finding' | 'about'> {
+interface Checked extends Pick<HistoryJudgment, 'finding' | 'about'> {
   /** How many operations show the effect of a write. */
   readonly observations: number;
 }
@@ -54,7 +54,7 @@ interface About {
  * Parses a recorded history, and checks it against a model.
  * @throws HistoryFormatError or UserError that says what is wrong with the text, or with the options for it
  */
-export function judgeHistory(text: string, options: JudgeOptions): Judged {
+export function judgeHistory(text: string, options: JudgeOptions): HistoryJudgment {
   const { format } = options;
   const read = readEvents(text, format === undefined ? {} : { format });
   const operations = pair(read.events);
@@ -71,7 +71,7 @@ export function judgeHistory(text: string, options: JudgeOptions): Judged {
 }
 
 /** The search budget for alternative interpretations, which only serve to suggest options. */
-const TO_TRY: Budget = { moves: 1_000_000, bytes: 200_000_000 };
+const TO_TRY: LinearizabilityBudget = { moves: 1_000_000, bytes: 200_000_000 };
 
 function judge(operations: readonly RawOperation[], read: ReadEvents, options: JudgeOptions): Checked {
   const { consistency, model } = options;

@@ -11,23 +11,27 @@ import { checkSequential } from '../../engine/check/consistency/sequential.ts';
 import { checkSession, SESSION_GUARANTEES } from '../../engine/check/consistency/sessions.ts';
 import type { Consistency } from '../../engine/check/consistency/verdict.ts';
 import { HistoryFormatError, TextError } from '../../engine/check/import/errors.ts';
-import type { Workload } from '../../engine/check/import/workloads.ts';
-import { checkLinearizability, type Budget, type Conflict } from '../../engine/check/linearizability/check.ts';
-import type { Anomaly } from '../../engine/check/linearizability/direct/timeline.ts';
+import type { ImportedWorkload } from '../../engine/check/import/workloads.ts';
+import {
+  checkLinearizability,
+  type LinearizabilityBudget,
+  type UnexplainedWindow,
+} from '../../engine/check/linearizability/check.ts';
+import type { LinearizabilityAnomaly } from '../../engine/check/linearizability/direct/timeline.ts';
 import type { History } from '../../engine/check/history.ts';
 import type { Content } from '../../engine/check/linearizability/model-types.ts';
 import type { HistoryFinding } from './finding.ts';
 import { dataOf, formatOperationTable } from './words.ts';
 
 export interface Limits {
-  readonly budget: Budget;
+  readonly budget: LinearizabilityBudget;
   /** The most operations of an order to list. */
   readonly listed: number;
   /** Advice on how to see the unlisted operations, which follows their count. */
   readonly toSeeAll?: string;
 }
 
-type Check = (workload: Workload, limits: Limits) => HistoryFinding;
+type Check = (workload: ImportedWorkload, limits: Limits) => HistoryFinding;
 
 /** The check for each consistency model of objects, by name, the strongest first. */
 export const OBJECT_CONSISTENCIES: Readonly<Record<string, Check>> = {
@@ -62,7 +66,7 @@ export const OBJECT_CONSISTENCIES: Readonly<Record<string, Check>> = {
   ),
 };
 
-function judgeLinearizability(workload: Workload, limits: Limits): HistoryFinding {
+function judgeLinearizability(workload: ImportedWorkload, limits: Limits): HistoryFinding {
   const { budget } = limits;
   const result = checkLinearizability(workload.model, workload.history, budget);
   if (result.kind === 'linearizable') return holds(workload, 'linearizable', result.orders, limits);
@@ -78,7 +82,7 @@ function judgeLinearizability(workload: Workload, limits: Limits): HistoryFindin
 }
 
 function holds(
-  { sources }: Workload,
+  { sources }: ImportedWorkload,
   what: string,
   orders: Iterable<readonly [part: string, order: readonly number[]]>,
   { listed, toSeeAll = '' }: Limits,
@@ -108,8 +112,8 @@ function holds(
 }
 
 function conflict(
-  { model, sources, history }: Workload,
-  { part, from, operations, culprit, anomaly }: Conflict,
+  { model, sources, history }: ImportedWorkload,
+  { part, from, operations, culprit, anomaly }: UnexplainedWindow,
 ): HistoryFinding {
   const isFromBeginning = history.every(
     ({ input, invoked }) => invoked >= from || (model.partOf?.(input) ?? '') !== part,
@@ -137,7 +141,7 @@ function conflict(
 }
 
 /** What each anomaly means, and the mark beside the operation that shows it. */
-const ANOMALIES: Readonly<Record<Anomaly, readonly [sentence: string, mark: string]>> = {
+const ANOMALIES: Readonly<Record<LinearizabilityAnomaly, readonly [sentence: string, mark: string]>> = {
   unwritten: ['This operation returned a value that was never written', ''],
   premature: ['A value was returned before its write began', '◄ too early'],
   duplicated: ['A value was dequeued more often than it was enqueued', '◄ a duplicate'],
@@ -148,7 +152,12 @@ const ANOMALIES: Readonly<Record<Anomaly, readonly [sentence: string, mark: stri
   'not-empty': ['The queue was found empty while a confirmed value had to be in it', '◄ finds nothing'],
 };
 
-function describeFinding(workload: Workload, what: string, result: Consistency, limits: Limits): HistoryFinding {
+function describeFinding(
+  workload: ImportedWorkload,
+  what: string,
+  result: Consistency,
+  limits: Limits,
+): HistoryFinding {
   // The checkers know processes by number, and the reader knows them by their names in the file.
   const names = new Map(workload.sources.map(({ process, client }) => [String(process), client]));
   if (result.kind === 'holds') {
@@ -183,7 +192,7 @@ function describeFinding(workload: Workload, what: string, result: Consistency, 
 }
 
 /** Checks sequential consistency. For reads and writes there is a better check than for other objects. */
-function judgeSequentialConsistency(workload: Workload, budget: Budget): Consistency {
+function judgeSequentialConsistency(workload: ImportedWorkload, budget: LinearizabilityBudget): Consistency {
   const isReadAndWritten =
     workload.name === 'register' && registers(workload).every(({ input }) => operationOf(input) !== 'cas');
   return isReadAndWritten
@@ -196,7 +205,7 @@ function judgeSequentialConsistency(workload: Workload, budget: Budget): Consist
  * writes.
  * @throws HistoryFormatError
  */
-function readRegisterHistory(workload: Workload): RegisterHistory {
+function readRegisterHistory(workload: ImportedWorkload): RegisterHistory {
   if (workload.name !== 'register')
     throw new HistoryFormatError(`This model applies to read/write registers, not to a ${workload.name}.`);
   const history = registers(workload);
@@ -209,7 +218,7 @@ function readRegisterHistory(workload: Workload): RegisterHistory {
   return toRegisterHistory(history, workload.model.initial as Content);
 }
 
-function registers({ history }: Workload): History<ForeignInput, unknown> {
+function registers({ history }: ImportedWorkload): History<ForeignInput, unknown> {
   return history as History<ForeignInput, unknown>;
 }
 

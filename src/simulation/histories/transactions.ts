@@ -1,15 +1,15 @@
 /** The isolation levels for histories of transactions. */
 import type { TransactionVerdict } from '../../engine/check/transactions/check.ts';
-import type { Value } from '../../engine/check/transactions/history.ts';
+import type { WrittenValue } from '../../engine/check/transactions/history.ts';
 import { judgeTransactions, type TransactionJudgment } from '../../engine/check/transactions/judge.ts';
-import { LEVEL_NAMES, type Level } from '../../engine/check/transactions/levels.ts';
+import { LEVEL_NAMES, type IsolationLevel } from '../../engine/check/transactions/levels.ts';
 import type { RawOperation } from '../../engine/check/import/events.ts';
 import { interpretTransactions } from '../../engine/check/import/transactions.ts';
 import { TextError } from '../../engine/check/import/errors.ts';
 import type { HistoryFinding } from './finding.ts';
 import { dataOf, show, formatOperationTable } from './words.ts';
 
-export function isLevel(name: string): name is Level {
+export function isLevel(name: string): name is IsolationLevel {
   return (LEVEL_NAMES as readonly string[]).includes(name);
 }
 
@@ -22,8 +22,8 @@ export const MAX_TRANSACTIONS = 250_000;
  */
 export function checkIsolation(
   operations: readonly RawOperation[],
-  level: Level,
-  initial: Value | undefined,
+  level: IsolationLevel,
+  initial: WrittenValue | undefined,
 ): HistoryFinding {
   const excess = operations[MAX_TRANSACTIONS];
   if (excess)
@@ -59,7 +59,9 @@ export function checkIsolation(
   };
 }
 
-const VERDICTS: Readonly<Record<HistoryFinding['verdict'], (level: Level, result: TransactionJudgment) => string>> = {
+const VERDICTS: Readonly<
+  Record<HistoryFinding['verdict'], (level: IsolationLevel, result: TransactionJudgment) => string>
+> = {
   holds: (level) => `HOLDS: nothing in the history violates ${level}.`,
   violated: (level) => `VIOLATED: the history is not ${level}.`,
   undecided: (level, { repeated }) =>

@@ -1,5 +1,5 @@
 /** Describes the operations of a history file. */
-import type { RawOperation, Value } from '../../engine/check/import/events.ts';
+import type { RawOperation, PlainValue } from '../../engine/check/import/events.ts';
 
 /**
  * Formats operations in columns, as in `line 12–15  process 3  write 5`. An operation with an unusual outcome says so.
@@ -42,9 +42,9 @@ function describe({ f, key, argument, result, outcome, error }: RawOperation): s
     : `${what} → ${show(result)}`;
 }
 
-export function show(value: Value): string {
+export function show(value: PlainValue): string {
   if (value === null) return 'nil';
-  if (Array.isArray(value)) return `[${(value as readonly Value[]).map(show).join(' ')}]`;
+  if (Array.isArray(value)) return `[${(value as readonly PlainValue[]).map(show).join(' ')}]`;
   return typeof value === 'string' && /^[\w.-]+$/.test(value) ? value : JSON.stringify(value);
 }
 

@@ -7,7 +7,7 @@ import { escapeXml as escaped } from '../../shared/util/xml.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { DESIGN } from '../catalog/saved.ts';
 import { LAZY_BUNDLES, HOST, collectModules } from './modules.ts';
-import type { Heading, PageContent, PageFinding } from './page.ts';
+import type { PageHeading, PageContent, PageFinding } from './page.ts';
 import { createNonce, writePolicy } from './policy.ts';
 
 /**
@@ -22,7 +22,7 @@ const LARGEST = 2_000_000;
  * @throws UserError if the page would be too large
  */
 export async function renderPageHtml(
-  { title, words }: Heading,
+  { title, words }: PageHeading,
   { runs, design }: PageContent,
   folder: string,
 ): Promise<string> {

@@ -2,11 +2,11 @@
 import type { CapacityReport } from '../../design/report/capacity/report.ts';
 import type { Bookmark, SimulationView } from '../../shared/contract/simulation/simulation.ts';
 import type { SavedPlay } from '../playground/saved-play.ts';
-import type { Script } from '../playground/variants.ts';
+import type { PlayerScript } from '../playground/variants.ts';
 import type { StoredRun } from '../sessions/stored-run.ts';
 
 /** The title and the text from the person who shares the page. */
-export interface Heading {
+export interface PageHeading {
   readonly title: string;
   /** The text that goes with the title. It may be empty. */
   readonly words: string;
@@ -16,14 +16,14 @@ export interface Heading {
 export interface PageRun extends Pick<StoredRun, 'session' | 'learner'> {
   readonly setting: Pick<SimulationView, 'title' | 'intro' | 'scene' | 'cards'>;
   /** The playground's script and saved choices. Only a simulator and a scene with controls or a puzzle have them. */
-  readonly play?: { readonly script: Script; readonly saved?: SavedPlay };
+  readonly play?: { readonly script: PlayerScript; readonly saved?: SavedPlay };
   readonly bookmarks?: readonly Bookmark[];
 }
 
 /** A simulator on a static site, which opens afresh. */
 export interface PageSimulator {
   readonly title: string;
-  readonly script: Script;
+  readonly script: PlayerScript;
   /** Maps each experiment's id to the key under which the browser remembers that it's done. */
   readonly ticks: Readonly<Record<string, string>>;
 }

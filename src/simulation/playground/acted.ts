@@ -4,7 +4,7 @@
  */
 import type { Action } from '../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import type { Session, Situation } from '../sessions/session.ts';
+import type { Session, ActionSituation } from '../sessions/session.ts';
 import type { Acted } from './saved-play.ts';
 
 /** Acts at a session's cursor. @throws UserError that says why the action is impossible */
@@ -50,7 +50,7 @@ export function actedBefore(acted: readonly Acted[], { at, stepsTaken = 0, isMid
 /** The action with the ids of another run; undefined if that has no such node or message. */
 export function translate(
   { action, nodes: names, message }: Acted,
-  { nodes, messages }: Pick<Situation, 'nodes' | 'messages'>,
+  { nodes, messages }: Pick<ActionSituation, 'nodes' | 'messages'>,
 ): Action | undefined {
   const idOf = (node: number): number => {
     const named = nodes[node]?.name === names[node] ? node : nodes.findIndex(({ name }) => name === names[node]);

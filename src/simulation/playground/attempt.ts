@@ -1,5 +1,5 @@
 /** Plays a learner's moves in a puzzle. The run alone decides, so any way to the goal counts. */
-import type { Claim, Move, Puzzle, Scene } from '../../engine/scene/scene.ts';
+import type { Claim, SceneMove, Puzzle, Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import { MAX_MOVES, type MoveView, type PuzzleView } from '../../shared/contract/simulation/playground.ts';
 import { UserError } from '../../shared/util/user-error.ts';
@@ -7,12 +7,12 @@ import { withParameters } from '../scenario/controls.ts';
 import { findNearMiss } from './near-miss.ts';
 import { PlayedRun, type Setup } from './played-run.ts';
 
-export interface Attempt {
+export interface PuzzleAttempt {
   readonly played: PlayedRun;
-  readonly made: readonly Move[];
+  readonly made: readonly SceneMove[];
   readonly isWon: boolean;
   /** The moves that may come next. */
-  readonly offered: readonly Move[];
+  readonly offered: readonly SceneMove[];
   /** Why the last move, or a part of it, had no effect. */
   readonly objection: string | null;
   /** When the last move began, and when the attempt was judged. */
@@ -20,7 +20,7 @@ export interface Attempt {
   readonly end: Micros;
 }
 
-interface Replay extends Pick<Attempt, 'played' | 'end'> {
+interface Replay extends Pick<PuzzleAttempt, 'played' | 'end'> {
   readonly holds: boolean;
 }
 
@@ -35,7 +35,7 @@ export async function playMoves(
   choices: readonly number[],
   setup: Setup,
   fix?: Puzzle['fix'],
-): Promise<Attempt> {
+): Promise<PuzzleAttempt> {
   const puzzle = scene.puzzle!;
   const moves = choices.slice(0, puzzle.budget).map((choice) => findMove(puzzle, choice));
   const changes = Object.fromEntries([...moves, fix].flatMap((each) => Object.entries(each?.parameters ?? {})));
@@ -63,7 +63,7 @@ export async function playMoves(
  * Plays an attempt on the fixed system. A preventive fix gets no moves, and has to meet the goal when the attempt ends.
  * @returns the run, and whether the fix does what it promises
  */
-export async function playFix(scene: Scene, own: Attempt, setup: Setup): Promise<Replay> {
+export async function playFix(scene: Scene, own: PuzzleAttempt, setup: Setup): Promise<Replay> {
   const puzzle = scene.puzzle!;
   const { fix, win, moves } = puzzle;
   if (!fix?.isPreventive || win.kind === 'violation') {
@@ -80,7 +80,7 @@ export async function playFix(scene: Scene, own: Attempt, setup: Setup): Promise
 }
 
 /** @param fixed the replay on the fixed system, if there was one */
-export function describePuzzle(puzzle: Puzzle, own: Attempt, fixed: Replay | undefined): PuzzleView {
+export function describePuzzle(puzzle: Puzzle, own: PuzzleAttempt, fixed: Replay | undefined): PuzzleView {
   const { moves, solution, hints, explanation, fix } = puzzle;
   const shortfall = !own.isWon && findNearMiss(puzzle, own.played);
   return {
@@ -115,7 +115,11 @@ function hasToggles({ budget, win, moves, solution }: Puzzle): boolean {
 }
 
 /** Describes a move as a toggle. Turning on another value of a setting replaces the first. */
-function toggleOf(move: Move, { moves }: Puzzle, { made, offered }: Attempt): Pick<MoveView, 'isOffered' | 'toggle'> {
+function toggleOf(
+  move: SceneMove,
+  { moves }: Puzzle,
+  { made, offered }: PuzzleAttempt,
+): Pick<MoveView, 'isOffered' | 'toggle'> {
   const isOn = made.includes(move);
   const kept = made.filter(
     (each) => each !== move && Object.keys(each.parameters).every((name) => !(name in move.parameters)),
@@ -129,7 +133,7 @@ export function isRepair({ fix, win }: Puzzle): boolean {
   return fix === null && win.kind === 'finally';
 }
 
-function findMove({ moves }: Puzzle, choice: number): Move {
+function findMove({ moves }: Puzzle, choice: number): SceneMove {
   const move = moves[choice];
   if (!move) throw new UserError('The puzzle no longer has this move.', 'Reopen the lesson.');
   return move;
@@ -145,7 +149,7 @@ export function hasWon(win: Puzzle['win'], played: PlayedRun): boolean {
   return played.holds(win.condition) || played.failures.some(({ kind }) => kind === 'claim');
 }
 
-function isAvailable({ condition, body, parameters }: Move, played: PlayedRun): boolean {
+function isAvailable({ condition, body, parameters }: SceneMove, played: PlayedRun): boolean {
   const changesSetting = Object.entries(parameters).some(([name, value]) => played.values[name] !== value);
   return (body.length > 0 || changesSetting) && (condition === null || played.holds(condition));
 }

@@ -1,7 +1,7 @@
 /** A scene's run in which the reader can intervene. */
 import { EndlessScene, SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene, SceneAction } from '../../engine/scene/scene.ts';
-import type { Scope } from '../../engine/scene/state.ts';
+import type { NamedNodes } from '../../engine/scene/state.ts';
 import type { Action } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import { UserError } from '../../shared/util/user-error.ts';
@@ -34,7 +34,7 @@ export class PlayedRun extends SceneRun<unknown> {
   }
 
   /** Skips an impossible action, as a schedule does, so that the same moves can run on another system. */
-  override act(action: SceneAction, scope: Scope): readonly Action[] {
+  override act(action: SceneAction, scope: NamedNodes): readonly Action[] {
     try {
       return super.act(action, scope);
     } catch (error) {

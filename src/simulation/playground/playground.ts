@@ -30,20 +30,20 @@ import { inSlices } from './levels/search.ts';
 import type { Setup } from './played-run.ts';
 import { findPresetIndex, restoreVariant, tryPlayVariant } from './restoring.ts';
 import type { Acted, SavedPlay } from './saved-play.ts';
-import { initialInput, playVariant, loadSetup, type Script, type Variant } from './variants.ts';
+import { initialInput, playVariant, loadSetup, type PlayerScript, type Variant } from './variants.ts';
 
 /**
  * Creates the script that a playground plays, or returns undefined if the scene has no controls. A scene with a user's
  * program gets none, because changing a control would run that program without asking.
  */
-export function createScript(scene: Scene, { moments }: SceneView): Script | undefined {
+export function createScript(scene: Scene, { moments }: SceneView): PlayerScript | undefined {
   if (scene.system.program !== undefined || !(scene.puzzle || hasVariations(scene))) return undefined;
   const { length } = moments.flatMap(({ told }) => told).filter(({ kind }) => kind !== 'failure');
   return { presets: [scene], isLive: false, remarks: length };
 }
 
 export class Playground {
-  readonly script: Script;
+  readonly script: PlayerScript;
   private readonly session: Session;
   private setup: Setup;
   private playView!: PlayView;
@@ -63,7 +63,7 @@ export class Playground {
    */
   private isDetached = false;
 
-  private constructor(session: Session, script: Script, setup: Setup) {
+  private constructor(session: Session, script: PlayerScript, setup: Setup) {
     this.session = session;
     this.script = script;
     this.setup = setup;
@@ -75,7 +75,12 @@ export class Playground {
    * @param saved the saved choices and actions, if the session was restored. Its run is then kept
    * @throws UserError if the scene no longer has the saved choices
    */
-  static async open(session: Session, script: Script, pause: YieldToEventLoop, saved?: SavedPlay): Promise<Playground> {
+  static async open(
+    session: Session,
+    script: PlayerScript,
+    pause: YieldToEventLoop,
+    saved?: SavedPlay,
+  ): Promise<Playground> {
     const scene = script.presets[0]!;
     const setup = { definition: session.definition, pause };
     const playground = new Playground(session, script, setup);

@@ -7,10 +7,10 @@ import type { SavedSession } from '../catalog/saved.ts';
 import { controlsOf } from '../scenario/controls.ts';
 import type { Setup } from './played-run.ts';
 import type { SavedPlay } from './saved-play.ts';
-import { initialInput, playVariant, type Script, type Variant } from './variants.ts';
+import { initialInput, playVariant, type PlayerScript, type Variant } from './variants.ts';
 
 /** Plays a variant. Returns undefined for choices that don't exist or don't go together. */
-export function tryPlayVariant(script: Script, setup: Setup, input: PlayInput): Promise<Variant | undefined> {
+export function tryPlayVariant(script: PlayerScript, setup: Setup, input: PlayInput): Promise<Variant | undefined> {
   return playVariant(script, setup, input).catch((error: unknown) => {
     if (!(error instanceof UserError)) throw error;
     return undefined;
@@ -22,7 +22,7 @@ export function tryPlayVariant(script: Script, setup: Setup, input: PlayInput): 
  * @throws UserError if no preset runs its simulation anymore
  */
 export async function restoreVariant(
-  script: Script,
+  script: PlayerScript,
   setup: Setup,
   saved: SavedPlay,
   run: SavedSession,
@@ -47,7 +47,7 @@ export async function restoreVariant(
  * Finds a stored run's preset by its title, or else the one that is most like the run. Version 0.2.0 stored only an
  * index.
  */
-export function findPresetIndex({ presets }: Script, saved: SavedPlay, run: SavedSession): number {
+export function findPresetIndex({ presets }: PlayerScript, saved: SavedPlay, run: SavedSession): number {
   const candidates = presets.filter(({ system }) => system.type === run.type);
   const distance = (scene: Scene): number => {
     const varied = [...(scene.controls ?? []), scene.comparison].map((control) => control?.parameter);

@@ -14,7 +14,7 @@ import { describeGame } from './levels/words.ts';
 import { PlayedRun, type Setup } from './played-run.ts';
 
 /** The scenes that a player can run again. It's plain data, so a saved page can contain it. */
-export interface Script {
+export interface PlayerScript {
   /** The scenes, of which the reader picks one by its title. */
   readonly presets: readonly Scene[];
   /** The index of the preset to begin with. The default is the first. */
@@ -45,7 +45,7 @@ export interface Variant {
  * @throws UserError for a preset that the script doesn't have
  */
 export async function loadSetup(
-  script: Script,
+  script: PlayerScript,
   preset: number,
   pause: YieldToEventLoop,
   loaded?: Setup['definition'],
@@ -57,7 +57,7 @@ export async function loadSetup(
 }
 
 /** @throws UserError for a preset that the script doesn't have */
-export function initialInput(script: Script, { definition }: Setup, preset = script.opening ?? 0): PlayInput {
+export function initialInput(script: PlayerScript, { definition }: Setup, preset = script.opening ?? 0): PlayInput {
   const scene = presetOf(script, preset);
   if (scene.puzzle) return { preset, choices: [], side: 0, isPaired: false };
   const { comparison, seeds } = scene;
@@ -68,7 +68,7 @@ export function initialInput(script: Script, { definition }: Setup, preset = scr
 }
 
 /** @throws UserError for choices that don't exist or don't go together */
-export async function playVariant(script: Script, setup: Setup, input: PlayInput): Promise<Variant> {
+export async function playVariant(script: PlayerScript, setup: Setup, input: PlayInput): Promise<Variant> {
   const scene = presetOf(script, input.preset);
   const initial = initialInput(script, setup, input.preset);
   const presets = script.presets.length > 1 ? script.presets.map(({ title }) => title) : [];
@@ -77,13 +77,18 @@ export async function playVariant(script: Script, setup: Setup, input: PlayInput
   return scene.puzzle ? playPuzzle(scene, setup, view) : playControls(scene, script, setup, view);
 }
 
-function presetOf({ presets }: Script, preset: number): Scene {
+function presetOf({ presets }: PlayerScript, preset: number): Scene {
   const scene = presets[preset];
   if (!scene) throw new UserError('The simulator no longer has this preset.', 'Reopen it.');
   return scene;
 }
 
-async function playControls(scene: Scene, { isLive, remarks }: Script, setup: Setup, view: PlayView): Promise<Variant> {
+async function playControls(
+  scene: Scene,
+  { isLive, remarks }: PlayerScript,
+  setup: Setup,
+  view: PlayView,
+): Promise<Variant> {
   const { input, initial } = view;
   const { comparison, ...uncompared } = scene;
   const [first, second] = input.side === null ? vary(uncompared, input.choices) : vary(scene, input.choices);

@@ -4,7 +4,7 @@
  */
 import { contains } from '../../engine/scene/coverage.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import { choicesWith, type ChoiceWords, type WordKind } from '../catalog/kit/choice-words.ts';
+import { choicesWith, type ChoiceWords, type ChoiceWordKind } from '../catalog/kit/choice-words.ts';
 import type { ParameterDefinition, SimulationDefinition } from '../catalog/kit/definition.ts';
 import { inWords } from '../catalog/kit/format.ts';
 import { simulations } from '../catalog/registry.ts';
@@ -15,7 +15,7 @@ import { PROTOCOL_WORDS, findWords, type UsedWord, type WordPlaces } from './pro
 import { findRole, findTimer, parameterName } from './setting.ts';
 import { writeWord } from './spelling.ts';
 
-const PLACES: WordPlaces<WordKind> = {
+const PLACES: WordPlaces<ChoiceWordKind> = {
   Named: ['name', 'role'],
   ...PROTOCOL_WORDS,
   Happening: ['event', 'event'],
@@ -43,7 +43,7 @@ export function findAbsentWords(source: string | Parsed, scene: Scene): readonly
  * Returns a word's name in the vocabulary. A scenario may write a word in another case, a role in the plural, and a
  * timer with its subject.
  */
-function nameIn({ vocabulary }: SimulationDefinition<unknown>, { kind, name }: UsedWord<WordKind>): string {
+function nameIn({ vocabulary }: SimulationDefinition<unknown>, { kind, name }: UsedWord<ChoiceWordKind>): string {
   if (kind === 'role') return findRole(name, vocabulary) ?? name;
   if (kind === 'timer') return findTimer(name, vocabulary)?.name ?? name;
   const known = kind === 'message' ? vocabulary.messages : vocabulary.events;
@@ -61,7 +61,7 @@ function valuesIn(
 }
 
 function warning(
-  { kind, name, start, end }: UsedWord<WordKind>,
+  { kind, name, start, end }: UsedWord<ChoiceWordKind>,
   parameter: ParameterDefinition,
   chosen: readonly number[],
   entries: readonly ChoiceWords[],

@@ -12,16 +12,16 @@ import { buildSavedSession } from './session.ts';
 import { buildSetting } from './setting.ts';
 import { carryOut } from './trial.ts';
 
-export interface Account {
+export interface ScenarioAccount {
   /** The run's events, in order of time. */
-  readonly events: readonly AccountLine[];
+  readonly events: readonly ScenarioAccountLine[];
   /** The state of each node at the end, as in `n1 (leader): …`. */
   readonly nodes: readonly string[];
   /** The stored run, which opens at the first failure. */
   readonly stored: StoredRun;
 }
 
-export interface AccountLine extends StoryLine {
+export interface ScenarioAccountLine extends StoryLine {
   /** How many events of this kind are left out, because there are too many. */
   readonly more: number;
 }
@@ -29,7 +29,7 @@ export interface AccountLine extends StoryLine {
 const MAX_EVENTS = 50;
 const MAX_NODES = 12;
 
-export function runAndRecount(scene: Scene, seed: number): Account {
+export function runAndRecount(scene: Scene, seed: number): ScenarioAccount {
   const run = carryOut(scene, seed);
   return {
     events: listEvents(scene, run),
@@ -42,7 +42,7 @@ export function runAndRecount(scene: Scene, seed: number): Account {
  * Lists the events of a run. Rare events say the most. If there are too many events of a kind, only the first one is
  * included.
  */
-function listEvents(scene: Scene, { run: { trace }, failures }: SceneRun<unknown>): readonly AccountLine[] {
+function listEvents(scene: Scene, { run: { trace }, failures }: SceneRun<unknown>): readonly ScenarioAccountLine[] {
   const { definition, system } = buildSetting(scene.system);
   const kinds = new Map<string, EventId[]>();
   for (let id = 0; id < trace.length; id++) {

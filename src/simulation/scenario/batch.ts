@@ -2,11 +2,11 @@
  * Runs scenes with many seeds, in batches that can run anywhere and in any order: on other threads or machines. The
  * trials of all scenes form one sequence: those of the first scene by seed, then those of the second, and so on.
  */
-import type { Coverage } from '../../engine/scene/coverage.ts';
+import type { SceneCoverage } from '../../engine/scene/coverage.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { ShownWords, type ShownWord } from '../catalog/user-systems/program/shown.ts';
 import { totalOf } from './coverage.ts';
-import { runCoveredTrial, type CoveredTrial, type Trial } from './trial.ts';
+import { runCoveredTrial, type CoveredTrial, type ScenarioTrial } from './trial.ts';
 
 export type Seeds = Scene['seeds'];
 
@@ -38,23 +38,23 @@ export interface BatchResult {
   /** The number of trials. */
   readonly done: number;
   /** Trials that didn't go as the scene says. */
-  readonly failed: readonly Trial[];
+  readonly failed: readonly ScenarioTrial[];
   /** Successful trials worth keeping, because they measured or judged something, or left a claim undecided. */
-  readonly noted: readonly Trial[];
+  readonly noted: readonly ScenarioTrial[];
   /** The words that the runs have shown, if the nodes run a user's own program. */
   readonly shown?: readonly ShownWord[];
   /** The combined coverage of the batch's trials. */
-  readonly coverage?: Coverage | undefined;
+  readonly coverage?: SceneCoverage | undefined;
 }
 
 /** The results of a scene's batches so far. */
-export interface Tally {
+export interface BatchTally {
   readonly done: number;
   /** The failed trials, in ascending order of their seeds. */
-  readonly failed: readonly Trial[];
-  readonly noted: readonly Trial[];
+  readonly failed: readonly ScenarioTrial[];
+  readonly noted: readonly ScenarioTrial[];
   readonly shown?: readonly ShownWord[];
-  readonly coverage?: Coverage | undefined;
+  readonly coverage?: SceneCoverage | undefined;
 }
 
 export function countOf({ first, last, step = 1 }: Seeds & Partial<Stretch>): number {
@@ -103,8 +103,9 @@ export function carryOutBatch(scenes: readonly Scene[], { scene, seeds }: Batch)
  */
 export function batchResult(scene: number, all: readonly CoveredTrial[]): BatchResult {
   const trials = all.map(({ trial }) => trial);
-  const hasFailed = ({ failures }: Trial) => failures.length > 0;
-  const isNoted = ({ doubts, values, verdict }: Trial) => doubts.length + values.length > 0 || verdict !== undefined;
+  const hasFailed = ({ failures }: ScenarioTrial) => failures.length > 0;
+  const isNoted = ({ doubts, values, verdict }: ScenarioTrial) =>
+    doubts.length + values.length > 0 || verdict !== undefined;
   return {
     scene,
     done: trials.length,
@@ -115,7 +116,7 @@ export function batchResult(scene: number, all: readonly CoveredTrial[]): BatchR
 }
 
 /** The verdict on a service's first failing run, or else on its first run; none for other systems. */
-export function verdictIn({ failed, noted }: Tally): readonly string[] {
+export function verdictIn({ failed, noted }: BatchTally): readonly string[] {
   return (failed[0] ?? noted[0])?.verdict ?? [];
 }
 
@@ -123,13 +124,13 @@ export function verdictIn({ failed, noted }: Tally): readonly string[] {
  * Combines the results of batches. The order of results doesn't matter.
  * @returns a tally for each scene
  */
-export function mergeBatchResults(scenes: number, results: Iterable<BatchResult>): readonly Tally[] {
+export function mergeBatchResults(scenes: number, results: Iterable<BatchResult>): readonly BatchTally[] {
   const tallies = Array.from({ length: scenes }, () => ({
     done: 0,
-    failed: [] as Trial[],
-    noted: [] as Trial[],
+    failed: [] as ScenarioTrial[],
+    noted: [] as ScenarioTrial[],
     words: undefined as ShownWords | undefined,
-    coverage: undefined as Coverage | undefined,
+    coverage: undefined as SceneCoverage | undefined,
   }));
   for (const { scene, done, failed, noted, shown, coverage } of results) {
     const tally = tallies[scene]!;

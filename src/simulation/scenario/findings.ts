@@ -5,7 +5,7 @@ import type { Broken, ScenarioFindings } from '../../shared/contract/simulation/
 import { groupBy } from '../../shared/util/group-by.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { findAbsentWords } from './absent-words.ts';
-import { countOf, verdictIn, type Tally } from './batch.ts';
+import { countOf, verdictIn, type BatchTally } from './batch.ts';
 import { gapsIn, totalOf } from './coverage.ts';
 import { positionOf } from './problem.ts';
 import { unshownIn } from './program-words.ts';
@@ -17,7 +17,7 @@ const MAX_TOLD = 20;
 export interface PointTally {
   /** The point's name, such as `nodes 5, loss 10%`. It is empty if nothing varies. */
   readonly point: string;
-  readonly tally: Tally;
+  readonly tally: BatchTally;
 }
 
 /** The result of a scene's sweeps and plots; undefined if it has neither. */

@@ -5,7 +5,7 @@
 import type { SceneFailure } from '../../engine/scene/failure.ts';
 import type { Moment, SceneView, Told } from '../../shared/contract/simulation/simulation.ts';
 import { reasonFor } from '../../engine/scene/describe.ts';
-import type { Remark, SceneRun } from '../../engine/scene/scene-run.ts';
+import type { SceneRemark, SceneRun } from '../../engine/scene/scene-run.ts';
 import { storySwitchOf, type Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { TraceView } from '../../engine/sim/trace.ts';
@@ -42,7 +42,7 @@ export function sceneView(scene: Scene, { remarks, failures, doubts, run: { trac
  * such events: a remark at time 0 is about nodes that run.
  */
 export function whereToShow(
-  told: Remark | SceneFailure,
+  told: SceneRemark | SceneFailure,
   trace: TraceView,
 ): { readonly step: number; readonly time: Micros } {
   const step = told.kind === 'say' || told.kind === 'ask' ? Math.max(told.step, lastStart(trace)) : told.step;
@@ -57,7 +57,7 @@ function lastStart(trace: TraceView): number {
   return step;
 }
 
-function tell(each: Remark | SceneFailure): Told {
+function tell(each: SceneRemark | SceneFailure): Told {
   switch (each.kind) {
     case 'say':
       return { kind: 'say', text: each.text, ...storySwitchOf(each) };

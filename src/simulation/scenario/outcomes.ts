@@ -2,8 +2,8 @@
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { compileOrThrow } from './compile/compile.ts';
-import type { Origin } from './origin.ts';
-import { carryOut, type Trial } from './trial.ts';
+import type { ScenarioOrigin } from './origin.ts';
+import { carryOut, type ScenarioTrial } from './trial.ts';
 
 /**
  * Runs a scenario once, and evaluates claims about it.
@@ -20,13 +20,13 @@ export function evaluateClaims(run: string, claims: readonly string[]): readonly
  * Compiles a scenario with claims appended.
  * @throws ScenarioError for a text with mistakes
  */
-export function sceneWith(run: string, claims: readonly string[], origin?: Origin): Scene {
+export function sceneWith(run: string, claims: readonly string[], origin?: ScenarioOrigin): Scene {
   return compileOrThrow(`${run}\n${claims.join('\n')}\n`, origin);
 }
 
 /** The result of each claim in a run of `sceneWith`. @throws Error as `evaluateClaims` */
 export function claimResults(
-  { failures, doubts }: Pick<Trial, 'failures' | 'doubts'>,
+  { failures, doubts }: Pick<ScenarioTrial, 'failures' | 'doubts'>,
   scene: Scene,
   claims: readonly string[],
 ): readonly boolean[] {

@@ -1,19 +1,19 @@
 /** Finds the positions of a scenario's parts in its text. */
 import { GrammarUtils } from 'langium';
+import type { TextSpan } from '../../shared/util/text-positions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import * as ast from './language/generated/ast.ts';
 import { parse } from './language/parser.ts';
-import type { Span } from './problem.ts';
 import { readText } from './quantities.ts';
 
-interface ClaimPlace extends Span {
+interface ClaimPlace extends TextSpan {
   /** The text that readers see; by default the claim as written. */
   readonly text: string;
 }
 
-export interface Places {
+export interface ScenarioPlaces {
   /** The title with its quotes; null if there is none. */
-  readonly title: Span | null;
+  readonly title: TextSpan | null;
   /** The place of each claim, in the order of the scene's claims. */
   readonly claims: readonly ClaimPlace[];
 }
@@ -22,7 +22,7 @@ export interface Places {
  * Finds where a scenario's title and claims are in its text. For a text with mistakes, finds the places in the readable
  * parts.
  */
-export function findPlaces(text: string): Places {
+export function findPlaces(text: string): ScenarioPlaces {
   const { scenario } = parse(text);
   const title = GrammarUtils.findNodeForProperty(scenario.$cstNode, 'title');
   const claims = (scenario.parts ?? []).filter(ast.isClaim).flatMap((claim): ClaimPlace[] => {

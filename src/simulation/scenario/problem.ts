@@ -1,31 +1,20 @@
 /** Problems in a scenario's text, and their positions. */
+import type { TextPosition, TextSpan } from '../../shared/util/text-positions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 
-/** A range of the text, as offsets in UTF-16 units. The end is exclusive. */
-export interface Span {
-  readonly start: number;
-  readonly end: number;
-}
-
 /** A change that solves a problem: replaces the span with `text`. */
-export interface Fix extends Span {
+export interface Fix extends TextSpan {
   readonly text: string;
 }
 
-export interface Problem extends Span {
+export interface Problem extends TextSpan {
   /** Says what is wrong, and what to do. */
   readonly message: string;
   /** The possible fixes, the most likely first. There are none if the intention is unclear. */
   readonly fixes?: readonly Fix[];
 }
 
-/** A position in the text. Lines and columns count from 1. */
-export interface Position {
-  readonly line: number;
-  readonly column: number;
-}
-
-export function positionOf(text: string, offset: number): Position {
+export function positionOf(text: string, offset: number): TextPosition {
   const before = text.slice(0, offset).split(/\r\n|\r|\n/);
   return { line: before.length, column: (before.at(-1) ?? '').length + 1 };
 }

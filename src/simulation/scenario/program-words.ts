@@ -3,19 +3,19 @@
  * accepts any such word. After the program has run, words that it never showed are probably misspelled.
  */
 import { AstUtils, GrammarUtils } from 'langium';
+import type { TextSpan } from '../../shared/util/text-positions.ts';
 import { listed } from '../../shared/util/text.ts';
 import { ShownWords, type ShownKind, type ShownWord } from '../catalog/user-systems/program/shown.ts';
 import { isSameField } from '../catalog/user-systems/program/appearance.ts';
-import type { Tally } from './batch.ts';
+import type { BatchTally } from './batch.ts';
 import { analyse } from './compile/compile.ts';
 import { isClaim, isHappening } from './language/generated/ast.ts';
 import { parse, type Parsed } from './language/parser.ts';
 import { findNearestWord } from './nearest.ts';
-import type { Span } from './problem.ts';
 import { STATUSES } from './setting.ts';
 import { readWord } from './spelling.ts';
 
-export interface UsedWord<Kind extends string = ShownKind> extends Span {
+export interface UsedWord<Kind extends string = ShownKind> extends TextSpan {
   readonly kind: Kind;
   readonly name: string;
   /** The index of the claim that uses the word, or null if the word is outside of the claims. */
@@ -85,14 +85,17 @@ export function findWords<Kind extends string>(parsed: Parsed, places: WordPlace
  * The words of a scenario that none of its runs has shown.
  * @param tallies of all runs, at all points
  */
-export function unshownIn(text: string, tallies: readonly Pick<Tally, 'shown'>[]): readonly (UsedWord & Unshown)[] {
+export function unshownIn(
+  text: string,
+  tallies: readonly Pick<BatchTally, 'shown'>[],
+): readonly (UsedWord & Unshown)[] {
   return tallies.some(({ shown }) => shown) ? findUnshownWords(findUsedWords(parse(text)), tallies) : [];
 }
 
 /** Works like `unshownIn`, but for words that have already been collected from the text. */
 export function findUnshownWords<Word extends Pick<UsedWord, 'kind' | 'name'>>(
   used: readonly Word[],
-  tallies: readonly Pick<Tally, 'shown'>[],
+  tallies: readonly Pick<BatchTally, 'shown'>[],
 ): readonly (Word & Unshown)[] {
   if (!tallies.some(({ shown }) => shown)) return [];
   const shown = new ShownWords();

@@ -2,16 +2,16 @@
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 
-export type Unit = 'number' | 'duration' | 'probability';
+export type AmountUnit = 'number' | 'duration' | 'probability';
 
 export interface Amount {
-  readonly unit: Unit;
+  readonly unit: AmountUnit;
   /** Durations are in microseconds, probabilities in [0, 1]. */
   readonly value: number;
 }
 
 /** Maps each unit sign to the powers of ten by which to shift the number, and to a factor to apply after that. */
-const SIGNS: Readonly<Record<string, readonly [unit: Unit, shift: number, times: number]>> = {
+const SIGNS: Readonly<Record<string, readonly [unit: AmountUnit, shift: number, times: number]>> = {
   '': ['number', 0, 1],
   '%': ['probability', -2, 1],
   us: ['duration', 0, 1],

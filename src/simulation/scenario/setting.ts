@@ -2,7 +2,7 @@
 import type { Property } from '../../engine/check/monitor.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Vocabulary, Word, FieldWord, EventWord, TimerWord } from '../../engine/scene/vocabulary.ts';
-import { faultOf, isFaultName, type Fault, type FaultName } from '../../engine/sim/faults.ts';
+import { faultOf, isFaultName, type FaultDefinition, type FaultName } from '../../engine/sim/faults.ts';
 import type { NodeSpec, System } from '../../engine/sim/system.ts';
 import { EVENT_KINDS, type EventKind } from '../../engine/sim/trace.ts';
 import type { ParameterDefinition, SimulationDefinition, Values } from '../catalog/kit/definition.ts';
@@ -109,7 +109,7 @@ export const ENGINE_EVENTS: readonly EventWord[] = EVENT_KINDS.flatMap((kind) =>
   return [{ name: kind, meaning, fields }];
 });
 
-function happeningOf({ meaning, fields = {} }: Fault): Happening {
+function happeningOf({ meaning, fields = {} }: FaultDefinition): Happening {
   return [meaning, ...Object.entries(fields).map((field) => number(...field))];
 }
 

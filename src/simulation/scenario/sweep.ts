@@ -5,14 +5,14 @@
 import { medianOf } from '../../engine/scene/clients.ts';
 import type { Scene, Sweep, Term } from '../../engine/scene/scene.ts';
 import type { Values } from '../catalog/kit/definition.ts';
-import type { Tally } from './batch.ts';
+import type { BatchTally } from './batch.ts';
 import { findParameter, writeParameterValue, writeValues } from './print/parameters.ts';
 import { parameterName } from './setting.ts';
-import type { Trial } from './trial.ts';
+import type { ScenarioTrial } from './trial.ts';
 import { listCombinations } from './variation.ts';
 
 /** A combination of swept values. */
-export interface Point {
+export interface SweepPoint {
   /** The point's name, such as `nodes 5, loss 10%`. It is empty if nothing varies. */
   readonly name: string;
   /** The scene with these values and without sweeps. */
@@ -20,7 +20,7 @@ export interface Point {
 }
 
 /** Lists a scene's points. The values of the first sweep change slowest. */
-export function expandSweeps(scene: Scene): readonly Point[] {
+export function expandSweeps(scene: Scene): readonly SweepPoint[] {
   const { sweeps, system } = scene;
   return listCombinations(sweeps).map((values) => ({
     name: writeValues(system, values),
@@ -47,11 +47,11 @@ export interface SweepSubject {
    * The swept parameters, of which there are at most two. The first runs along a plot, and the second distinguishes its
    * lines.
    */
-  readonly axes: readonly Axis[];
-  readonly plots: readonly Measure[];
+  readonly axes: readonly SweepAxis[];
+  readonly plots: readonly SweepMeasure[];
 }
 
-export interface Axis {
+export interface SweepAxis {
   /** The parameter's name in a scenario, such as `election-timeout-max`. */
   readonly parameter: string;
   /** The parameter's name in a panel. */
@@ -63,7 +63,7 @@ export interface Axis {
   readonly names: readonly string[];
 }
 
-export interface Measure {
+export interface SweepMeasure {
   readonly title: string;
   /** Durations are in microseconds. */
   readonly unit: 'number' | 'duration';
@@ -79,7 +79,7 @@ export function sweepSubjectOf({ title, system, sweeps, plots }: Scene): SweepSu
   };
 }
 
-function axisOf(system: Scene['system'], { parameter: name, values }: Sweep): Axis {
+function axisOf(system: Scene['system'], { parameter: name, values }: Sweep): SweepAxis {
   const parameter = findParameter(system, name);
   return {
     parameter: parameterName(parameter),
@@ -96,14 +96,14 @@ function isDuration(term: Term): boolean {
   return term.kind === 'duration' || term.kind === 'time' || (term.kind === 'operations' && term.what !== 'completed');
 }
 
-export function countOfPoints({ axes }: { readonly axes: readonly Pick<Axis, 'values'>[] }): number {
+export function countOfPoints({ axes }: { readonly axes: readonly Pick<SweepAxis, 'values'>[] }): number {
   return axes.reduce((product, { values }) => product * values.length, 1);
 }
 
 // The results of a sweep
 
 /** The spread over the runs at one point that had a value. */
-export interface Spread {
+export interface ValueSpread {
   readonly runs: number;
   readonly minimum: number;
   readonly median: number;
@@ -118,7 +118,7 @@ export interface PointResult {
   /** How many runs didn't fail but left a claim undecided. */
   readonly undecided: number;
   /** The spread for each plot, or null where no run had a value. */
-  readonly plots: readonly (Spread | null)[];
+  readonly plots: readonly (ValueSpread | null)[];
 }
 
 export interface SweepResult extends SweepSubject {
@@ -130,7 +130,7 @@ export interface SweepResult extends SweepSubject {
  * Combines the tallies of a sweep's points into its result.
  * @param tallies for the scenes of the points, in their order
  */
-export function resultOf(subject: SweepSubject, tallies: readonly Tally[]): SweepResult {
+export function resultOf(subject: SweepSubject, tallies: readonly BatchTally[]): SweepResult {
   const { axes, plots } = subject;
   return {
     ...subject,
@@ -142,7 +142,7 @@ export function resultOf(subject: SweepSubject, tallies: readonly Tally[]): Swee
 }
 
 /** Converts a point's index to the index of its value on each axis. The last axis changes fastest. */
-function toAxisIndexes(index: number, axes: readonly Axis[]): readonly number[] {
+function toAxisIndexes(index: number, axes: readonly SweepAxis[]): readonly number[] {
   let left = index;
   return axes
     .toReversed()
@@ -154,8 +154,8 @@ function toAxisIndexes(index: number, axes: readonly Axis[]): readonly number[] 
     .reverse();
 }
 
-function pointResultOf({ done, failed, noted }: Tally, plots: number): Omit<PointResult, 'at'> {
-  const trials: readonly Trial[] = [...failed, ...noted];
+function pointResultOf({ done, failed, noted }: BatchTally, plots: number): Omit<PointResult, 'at'> {
+  const trials: readonly ScenarioTrial[] = [...failed, ...noted];
   return {
     runs: done,
     failed: failed.length,
@@ -164,7 +164,7 @@ function pointResultOf({ done, failed, noted }: Tally, plots: number): Omit<Poin
   };
 }
 
-function spreadOf(values: readonly number[]): Spread | null {
+function spreadOf(values: readonly number[]): ValueSpread | null {
   const ascending = values.toSorted((one, other) => one - other);
   const median = medianOf(ascending);
   return median === undefined

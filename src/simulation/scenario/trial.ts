@@ -1,11 +1,11 @@
 /** Runs a scene with a seed. */
-import type { Coverage } from '../../engine/scene/coverage.ts';
+import type { SceneCoverage } from '../../engine/scene/coverage.ts';
 import type { SceneFailure } from '../../engine/scene/failure.ts';
 import { SceneRun, type SceneDoubt } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { stageFor } from '../catalog/stage.ts';
 
-export interface Trial {
+export interface ScenarioTrial {
   readonly seed: number;
   /** Deviations from the scene, in the order in which they were found. */
   readonly failures: readonly SceneFailure[];
@@ -41,8 +41,8 @@ export function carryOut(scene: Scene, seed: number): SceneRun<unknown> {
 
 /** A trial with what it covered. Only the sum of many trials' coverage is kept. */
 export interface CoveredTrial {
-  readonly trial: Trial;
-  readonly coverage: Coverage;
+  readonly trial: ScenarioTrial;
+  readonly coverage: SceneCoverage;
 }
 
 export function runCoveredTrial(scene: Scene, seed: number): CoveredTrial {

@@ -1,9 +1,9 @@
 /** Carries a run over to another simulation, to compare the two under the same faults. */
 import { UserError } from '../../shared/util/user-error.ts';
-import type { Command } from '../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../engine/scene/vocabulary.ts';
 import type { Action, Schedule, ScheduledAction } from '../../engine/sim/schedule.ts';
 import type { System } from '../../engine/sim/system.ts';
-import type { ParameterDefinition, SimulationDefinition, Size, Values } from '../catalog/kit/definition.ts';
+import type { ParameterDefinition, SimulationDefinition, ClusterSize, Values } from '../catalog/kit/definition.ts';
 import { resolveValues } from '../catalog/parameters.ts';
 import { simulationOf, simulationOfType } from '../catalog/registry.ts';
 import type { RecordedRun } from '../catalog/saved.ts';
@@ -87,13 +87,13 @@ function demandAlike(
   );
 }
 
-export function sizeOf(nodes: System<unknown>['nodes']): Size {
+export function sizeOf(nodes: System<unknown>['nodes']): ClusterSize {
   const count = (wanted: 'server' | 'client') => nodes.filter(({ kind }) => kind === wanted).length;
   return { servers: count('server'), clients: count('client') };
 }
 
 /** Formats a system's size, as in `5 servers and 1 client`. */
-export function formatSize({ servers, clients }: Size): string {
+export function formatSize({ servers, clients }: ClusterSize): string {
   const count = (number: number, noun: string) => `${number} ${number === 1 ? noun : `${noun}s`}`;
   return `${count(servers, 'server')} and ${count(clients, 'client')}`;
 }
@@ -105,7 +105,7 @@ function carryActions(
 ): { readonly schedule: Schedule; readonly left: readonly LeftBehind[] } {
   const carried: ScheduledAction[] = [];
   const left: LeftBehind[] = [];
-  const told: Command[] = [];
+  const told: NodeCommand[] = [];
   for (const scheduled of schedule) {
     const { at, action } = scheduled;
     const why = refusalOf(action, target, system, told);
@@ -124,7 +124,7 @@ function refusalOf(
   action: Action,
   target: SimulationDefinition<unknown>,
   system: System<unknown>,
-  told: readonly Command[],
+  told: readonly NodeCommand[],
 ): string | undefined {
   return action.kind === 'command' ? refusalOfCommand(action, target, system, told) : refusalAnywhere(action);
 }
@@ -136,10 +136,10 @@ export function refusalAnywhere({ kind }: Action): string | undefined {
 }
 
 function refusalOfCommand(
-  { node, command }: Command,
+  { node, command }: NodeCommand,
   target: SimulationDefinition<unknown>,
   system: System<unknown>,
-  told: readonly Command[],
+  told: readonly NodeCommand[],
 ): string | undefined {
   if (!target.commandForm(node, system, told)) return `${system.nodes[node]?.name ?? 'It'} takes no commands.`;
   try {

@@ -1,12 +1,12 @@
 /** Checks the commands that a learner gives, or that a saved run contains. */
 import { UserError } from '../../shared/util/user-error.ts';
-import type { Command } from '../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../engine/scene/vocabulary.ts';
 import { namesOf } from '../../engine/sim/names.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
 import type { System } from '../../engine/sim/system.ts';
 import type { SimulationDefinition } from '../catalog/kit/definition.ts';
 
-export function commandsIn(schedule: Schedule): Command[] {
+export function commandsIn(schedule: Schedule): NodeCommand[] {
   return schedule.flatMap(({ action }) => (action.kind === 'command' ? [action] : []));
 }
 
@@ -18,8 +18,8 @@ export function commandsIn(schedule: Schedule): Command[] {
 export function checkCommand(
   definition: SimulationDefinition<unknown>,
   system: System<unknown>,
-  command: Command,
-  told: readonly Command[],
+  command: NodeCommand,
+  told: readonly NodeCommand[],
 ): void {
   const nameOf = namesOf(system);
   const takers = system.nodes.filter((_, node) => definition.commandForm(node, system, told));

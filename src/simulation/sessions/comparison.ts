@@ -1,13 +1,18 @@
 /** Describes where two branches of a run diverge. */
-import type { ComparisonView, EventView, MomentView } from '../../shared/contract/simulation/simulation.ts';
+import type { BranchComparisonView, EventView, MomentView } from '../../shared/contract/simulation/simulation.ts';
 import type { System } from '../../engine/sim/system.ts';
-import { compareTraces, type Comparison, type Difference, type Moment } from '../../engine/sim/trace-compare.ts';
+import {
+  compareTraces,
+  type TraceComparison,
+  type Difference,
+  type TracePosition,
+} from '../../engine/sim/trace-compare.ts';
 import type { TraceView } from '../../engine/sim/trace.ts';
 import type { SimulationDefinition } from '../catalog/kit/definition.ts';
 import { formatTime } from '../catalog/kit/format.ts';
 import { describeEvent } from './view.ts';
 
-export interface Side {
+export interface ComparedRun {
   readonly label: string;
   readonly system: System<unknown>;
   readonly trace: TraceView;
@@ -19,18 +24,18 @@ const OWN_EVENTS = 40;
 
 export function compareBranches(
   definition: SimulationDefinition<unknown>,
-  here: Side,
-  there: Side,
-): Omit<ComparisonView, 'branch'> {
+  here: ComparedRun,
+  there: ComparedRun,
+): Omit<BranchComparisonView, 'branch'> {
   const comparison = compareTraces(here.trace, there.trace);
-  const view = ({ system, trace }: Side, moment: Moment | null): MomentView | null =>
+  const view = ({ system, trace }: ComparedRun, moment: TracePosition | null): MomentView | null =>
     moment && {
       step: moment.step,
       time: moment.event.time,
       title: describeEvent(definition, system, trace, moment.event.id).title,
     };
   const [one, other] = [view(here, comparison.one), view(there, comparison.other)];
-  const events = ({ system, trace }: Side, from: number, to: number): EventView[] =>
+  const events = ({ system, trace }: ComparedRun, from: number, to: number): EventView[] =>
     Array.from({ length: Math.max(0, Math.min(to, trace.length) - from) }, (_, offset) =>
       describeEvent(definition, system, trace, from + offset),
     );
@@ -50,11 +55,11 @@ export function compareBranches(
 }
 
 interface Told {
-  readonly side: Side;
+  readonly side: ComparedRun;
   readonly moment: MomentView | null;
 }
 
-function explain({ commonSteps, differences }: Comparison, here: Told, there: Told): string {
+function explain({ commonSteps, differences }: TraceComparison, here: Told, there: Told): string {
   const common = `${commonSteps} ${commonSteps === 1 ? 'step' : 'steps'}, up to ${formatTime(here.side.trace.timeOf(commonSteps))}`;
   if (!here.moment && !there.moment) return `Both are the same for all of their ${common}.`;
   const beginning = commonSteps === 0 ? 'They differ from the start.' : `Both are the same for ${common}.`;

@@ -1,6 +1,6 @@
 /** The moment on screen: a step of the current branch, and a time from that step up to the next. */
 import type { SeekTarget } from '../../shared/contract/simulation/simulation.ts';
-import type { Command } from '../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../engine/scene/vocabulary.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import type { Run } from '../../engine/sim/run.ts';
 import type { Micros } from '../../engine/sim/time.ts';
@@ -9,7 +9,7 @@ import type { Branches } from './branches.ts';
 import { commandsIn } from './commands.ts';
 import { isHiddenStep } from './hidden-nodes.ts';
 
-export interface Position {
+export interface CursorPosition {
   readonly step: number;
   readonly time: Micros;
 }
@@ -27,7 +27,7 @@ export class Cursor {
     this.branches = branches;
   }
 
-  get position(): Position {
+  get position(): CursorPosition {
     return { step: this.step, time: this.time };
   }
 
@@ -44,7 +44,7 @@ export class Cursor {
   }
 
   /** The commands that nodes have been given up to the cursor. */
-  get told(): readonly Command[] {
+  get told(): readonly NodeCommand[] {
     const { run, step } = this;
     return commandsIn(run.schedule.slice(0, run.at(step).schedulePosition));
   }
@@ -72,7 +72,7 @@ export class Cursor {
   }
 
   /** Goes to a moment that the run has already reached, or to its end. */
-  moveTo({ step, time }: Position): void {
+  moveTo({ step, time }: CursorPosition): void {
     this.goTo(step);
     if (time >= this.time && time <= this.nextTime) this.time = time;
   }

@@ -4,8 +4,8 @@ import {
   isFaultAction,
   isFaultName,
   MESSAGE_FAULTS,
-  type Fault,
-  type Wording,
+  type FaultDefinition,
+  type FaultWording,
 } from '../../engine/sim/faults.ts';
 import type { Action } from '../../engine/sim/schedule.ts';
 import type { Envelope, TraceEvent } from '../../engine/sim/trace.ts';
@@ -119,13 +119,13 @@ export function nameMessageAction(action: Extract<Action, { readonly message: nu
  * Returns the details of a fault's event. An event's payload has the fields of its action, the sides of a partition, or
  * the record of a disk.
  */
-function faultDetailsOf({ kind, node, payload }: TraceEvent): Parameters<Fault['tell']>[0] {
+function faultDetailsOf({ kind, node, payload }: TraceEvent): Parameters<FaultDefinition['tell']>[0] {
   const fields = Array.isArray(payload) ? { groups: payload } : (payload as object | null);
   const record = fields && ('cell' in fields || 'position' in fields) ? fields : null;
-  return { kind, node, ...fields, record } as Parameters<Fault['tell']>[0];
+  return { kind, node, ...fields, record } as Parameters<FaultDefinition['tell']>[0];
 }
 
-function wordingWith(nameOf: NameOf): Wording {
+function wordingWith(nameOf: NameOf): FaultWording {
   return { node: nameOf, duration: formatDuration, quality: describeQuality };
 }
 

@@ -8,7 +8,7 @@ import { rebuildChangedRun } from './prevention/counterfactuals.ts';
 import { findFailing } from './prevention/failing.ts';
 import { Preventions } from './prevention/reports.ts';
 import { PreventionWork } from './prevention/work.ts';
-import { ShrinkWork, type Smaller } from './shrink.ts';
+import { ShrinkWork, type ShrunkRun } from './shrink.ts';
 
 /** Does the work once the session has answered all earlier requests. */
 type InTurn = (work: () => Promise<void>) => Promise<void>;
@@ -40,7 +40,7 @@ export class Investigations {
     const violation = run.violations.find((found) => found.property === property);
     if (!violation)
       throw new UserError(`“${title}” hasn’t been violated in “${label}” so far, so there is nothing to shrink.`);
-    const open = (smaller: Smaller) => this.inTurn(() => this.openSmaller(current, title, smaller));
+    const open = (smaller: ShrunkRun) => this.inTurn(() => this.openSmaller(current, title, smaller));
     this.jobs.begin(`Shrinking: ${title}`, new ShrinkWork(builder, values, run, violation, open));
   }
 
@@ -75,7 +75,7 @@ export class Investigations {
   }
 
   /** Opens the shrunken run of a branch, at the moment of the violation. */
-  private async openSmaller(from: Branch, title: string, { values, schedule, step }: Smaller): Promise<void> {
+  private async openSmaller(from: Branch, title: string, { values, schedule, step }: ShrunkRun): Promise<void> {
     const parent = this.branches.all.indexOf(from);
     // The learner may have started over since the job began, and then the branch no longer exists.
     if (parent < 0) return;

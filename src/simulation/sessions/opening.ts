@@ -7,7 +7,7 @@ import type { SimulationDefinition } from '../catalog/kit/definition.ts';
 import { parseWrittenValues, type WrittenValues } from '../catalog/parameters.ts';
 import { SAVED_VERSION, SavedSession, type SimulationName } from '../catalog/saved.ts';
 import type { YieldToEventLoop } from './runner.ts';
-import { replayStoredRun, resumeSession, openSession, type Replay, type Session } from './session.ts';
+import { replayStoredRun, resumeSession, openSession, type ReplayedSession, type Session } from './session.ts';
 import { readStoredRun, type StoredRun } from './stored-run.ts';
 
 /**
@@ -38,7 +38,7 @@ export async function restoreSession(data: unknown, yieldToEventLoop?: YieldToEv
  * Repeats a stored run and says whether it is still the same.
  * @throws UserError for data that isn't a valid stored run; it says what is wrong
  */
-export async function replayRun(data: unknown, yieldToEventLoop?: YieldToEventLoop): Promise<Replay> {
+export async function replayRun(data: unknown, yieldToEventLoop?: YieldToEventLoop): Promise<ReplayedSession> {
   const stored = readStoredRun(data);
   return replayStoredRun(await definitionOfRun(stored), stored, yieldToEventLoop);
 }

@@ -4,11 +4,11 @@ import { ENGINE_VERSION } from '../../engine/sim/version.ts';
 import type { Values } from '../catalog/kit/definition.ts';
 import { SAVED_VERSION, savedRun, simulationName, type RecordedRun, type SavedSession } from '../catalog/saved.ts';
 import type { Branches } from './branches.ts';
-import type { Position } from './cursor.ts';
+import type { CursorPosition } from './cursor.ts';
 import { inFile, isRecorded } from './learner/in-file.ts';
 import { deviationFrom, storedRun, type StoredRun } from './stored-run.ts';
 
-export function saveSession(branches: Branches, cursor: Position, preventions: PreventionView[]): SavedSession {
+export function saveSession(branches: Branches, cursor: CursorPosition, preventions: PreventionView[]): SavedSession {
   const { values } = branches.at(0);
   return {
     version: SAVED_VERSION,
@@ -61,7 +61,7 @@ export async function recordRun(branches: Branches): Promise<RecordedRun> {
 }
 
 /** The current branch as a separate run that opens at a position. */
-export async function shareRun(branches: Branches, { step, time }: Position): Promise<StoredRun> {
+export async function shareRun(branches: Branches, { step, time }: CursorPosition): Promise<StoredRun> {
   const { label, values, run, system } = await branches.caughtUp();
   const session = savedRun(settingOf(branches, values), label, run, step, time);
   // The run gets a single digest, because digests can't be compressed and the result should be short.

@@ -14,13 +14,13 @@ export interface Circumstances {
   readonly hasFault: boolean;
 }
 
-export type Subject = 'opening' | 'situation' | 'event' | 'step';
+export type SentenceSubject = 'opening' | 'situation' | 'event' | 'step';
 
 interface Case {
   readonly name: string;
   readonly applies: (circumstances: Circumstances) => boolean;
   /** `latest` is whatever a playing run would tell. */
-  readonly tells: Subject | 'latest';
+  readonly tells: SentenceSubject | 'latest';
 }
 
 const WHILE_PLAYING: readonly Case[] = [
@@ -62,15 +62,15 @@ const WHILE_PAUSED: readonly Case[] = [
   { name: 'the step is news', applies: () => true, tells: 'step' },
 ];
 
-export function chooseWhilePlaying(circumstances: Circumstances): Subject {
+export function chooseWhilePlaying(circumstances: Circumstances): SentenceSubject {
   return choose(WHILE_PLAYING, circumstances);
 }
 
-export function chooseWhilePaused(circumstances: Circumstances): Subject {
+export function chooseWhilePaused(circumstances: Circumstances): SentenceSubject {
   return choose(WHILE_PAUSED, circumstances);
 }
 
-function choose(cases: readonly Case[], circumstances: Circumstances): Subject {
+function choose(cases: readonly Case[], circumstances: Circumstances): SentenceSubject {
   const { tells } = cases.find(({ applies }) => applies(circumstances))!;
   return tells === 'latest' ? chooseWhilePlaying(circumstances) : tells;
 }

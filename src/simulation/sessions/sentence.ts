@@ -5,7 +5,7 @@
 import type { GroupView } from '../../shared/contract/simulation/elements.ts';
 import type { Sentence, Telling } from '../../shared/contract/simulation/steps.ts';
 import type { Tone } from '../../shared/contract/simulation/views/tone.ts';
-import type { Finding } from '../../engine/scene/experiment-monitor.ts';
+import type { ExperimentFinding } from '../../engine/scene/experiment-monitor.ts';
 import { namesOf } from '../../engine/sim/names.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import type { System } from '../../engine/sim/system.ts';
@@ -13,11 +13,11 @@ import type { Micros } from '../../engine/sim/time.ts';
 import type { Envelope, EventKind, TraceEvent, TraceView } from '../../engine/sim/trace.ts';
 import type { NarratedStep, Narration, PicturedMoment } from '../catalog/kit/definition.ts';
 import { isNotableStep } from '../catalog/kit/routine.ts';
-import type { Position } from './cursor.ts';
+import type { CursorPosition } from './cursor.ts';
 import { isHiddenStep } from './hidden-nodes.ts';
 import { findMilestones, isNamedFault, pickForTimeline } from './milestones.ts';
 import { narratePartition } from './partition.ts';
-import { chooseWhilePaused, chooseWhilePlaying, type Circumstances, type Subject } from './sentence-cases.ts';
+import { chooseWhilePaused, chooseWhilePlaying, type Circumstances, type SentenceSubject } from './sentence-cases.ts';
 import { findStepUnderWay, isSilent, type NarratedRun } from './under-way.ts';
 import { narrateEvent } from './view.ts';
 import { narrateZoneFault } from './zone-fault.ts';
@@ -50,7 +50,7 @@ type SentenceInput = StepInput & NarratedRun & Pick<Circumstances, 'isAtRest'>;
  */
 export function narrateMoment(
   run: SentenceInput,
-  { step, time }: Position,
+  { step, time }: CursorPosition,
   moment: () => PicturedMoment<unknown>,
 ): Telling {
   const { definition, system, trace, hidden, groups, isAtRest } = run;
@@ -87,7 +87,7 @@ export function narrateMoment(
       ? { ...sentence, situation: `${situation.title} ${situation.rule}` }
       : sentence;
   };
-  const sentences: Record<Subject, () => Sentence | null> = {
+  const sentences: Record<SentenceSubject, () => Sentence | null> = {
     opening: () => toSentence(step, definition.opening),
     situation: () => situation,
     event: () => tellStep(event),
@@ -129,7 +129,7 @@ function isAnswer(trace: TraceView, { kind, payload }: TraceEvent): boolean {
  */
 export function narrateProof(
   run: StepInput,
-  { step, began }: Finding,
+  { step, began }: ExperimentFinding,
   present: PicturedMoment<unknown>,
 ): Sentence | null {
   const situation = began === undefined ? null : toSentence(step, run.definition.situation?.(present));

@@ -6,7 +6,7 @@
 import type { ArrangedOperation } from '../../shared/contract/simulation/elements.ts';
 import type {
   Action,
-  ComparisonView,
+  BranchComparisonView,
   CounterfactualPlace,
   EventDetails,
   EventFound,
@@ -45,7 +45,7 @@ import { getMoment, selectView } from './picture.ts';
 import { Runner, type YieldToEventLoop } from './runner.ts';
 import { findFirstDeviation, recordRun, saveSession, shareRun, storeSession } from './saving.ts';
 import type { Sentence } from '../../shared/contract/simulation/steps.ts';
-import type { Finding } from '../../engine/scene/experiment-monitor.ts';
+import type { ExperimentFinding } from '../../engine/scene/experiment-monitor.ts';
 import { narrateProof } from './sentence.ts';
 import { createSessionViewer } from './session-view.ts';
 import { spaceTimePage } from './space-time.ts';
@@ -55,7 +55,7 @@ import { describeEvent, describeEventMessage } from './view.ts';
 import { explainValue } from './why.ts';
 
 /** The facts about a moment that are needed to record an action, and to repeat it in another run. */
-export interface Situation extends Pick<SimulationView, 'messages'> {
+export interface ActionSituation extends Pick<SimulationView, 'messages'> {
   readonly time: Micros;
   /** Several steps can share one instant. This counts those that have been taken at `time`. */
   readonly stepsTaken: number;
@@ -65,7 +65,7 @@ export interface Situation extends Pick<SimulationView, 'messages'> {
 }
 
 /** The result of repeating a stored run. */
-export interface Replay {
+export interface ReplayedSession {
   readonly session: Session;
   /** Describes how the run differs from the stored one. It is null if both have exactly the same events. */
   readonly deviation: string | null;
@@ -107,7 +107,7 @@ export async function replayStoredRun(
   definition: SimulationDefinition<unknown>,
   stored: StoredRun,
   yieldToEventLoop?: YieldToEventLoop,
-): Promise<Replay> {
+): Promise<ReplayedSession> {
   const session = new Session(definition, stored.session, yieldToEventLoop);
   return { session, deviation: await session.replay(stored) };
 }
@@ -197,7 +197,7 @@ export class Session {
   }
 
   /** Returns the time, the nodes and the messages in flight at the cursor. This costs much less than a whole view. */
-  async situation(): Promise<Situation> {
+  async situation(): Promise<ActionSituation> {
     return this.enqueue(async ({ system, run }) => {
       const { step, time } = this.cursor.position;
       const nameOf = namesOf(system);
@@ -373,7 +373,7 @@ export class Session {
   }
 
   /** Finds where the current branch and another one diverge. @throws UserError for an unknown branch */
-  async compare(branch: number): Promise<ComparisonView> {
+  async compare(branch: number): Promise<BranchComparisonView> {
     return this.enqueue(async (current) => {
       const other = this.branches.at(branch);
       const readSide = async (source: Branch) => {
@@ -392,7 +392,7 @@ export class Session {
   }
 
   /** The sentence for an experiment's proof at the cursor, or null if the usual one is as good. */
-  narrateProof(finding: Finding, { elements }: SimulationView): Sentence | null {
+  narrateProof(finding: ExperimentFinding, { elements }: SimulationView): Sentence | null {
     const { definition, branches, cursor } = this;
     const { system, run } = branches.current;
     const present = getMoment(definition, branches.current, cursor.position.step, elements);

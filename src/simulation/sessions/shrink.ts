@@ -2,10 +2,10 @@
 import { counted } from '../../shared/util/numbers.ts';
 import { capitalized } from '../../shared/util/text.ts';
 import type { Violation } from '../../engine/check/monitor.ts';
-import type { Subject } from '../../engine/check/shrinking/failing-run.ts';
+import type { ShrinkSubject } from '../../engine/check/shrinking/failing-run.ts';
 import {
   RunShrinker,
-  type FailingRun,
+  type FailingInput,
   type RunShrinkResult,
   type RunSize,
 } from '../../engine/check/shrinking/run-shrinker.ts';
@@ -20,7 +20,7 @@ import { formatDuration, whole } from '../catalog/kit/format.ts';
 import type { JobProgress, Work } from './job.ts';
 
 /** The smaller run, and the step at which it violates the property. */
-export interface Smaller {
+export interface ShrunkRun {
   readonly values: Values;
   readonly schedule: Schedule;
   readonly step: number;
@@ -46,10 +46,10 @@ export interface Shrinkable {
 
 export class ShrinkWork implements Work {
   private readonly shrinker: RunShrinker<Values, unknown>;
-  private readonly subject: Subject<Values, unknown>;
+  private readonly subject: ShrinkSubject<Values, unknown>;
   private readonly definition: SimulationDefinition<unknown>;
   private readonly values: Values;
-  private readonly open: (smaller: Smaller) => Promise<void>;
+  private readonly open: (smaller: ShrunkRun) => Promise<void>;
   private result: RunShrinkResult<Values> = { kind: 'unfinished' };
 
   /** @param open shows the smaller run */
@@ -58,7 +58,7 @@ export class ShrinkWork implements Work {
     values: Values,
     run: Run<unknown>,
     violation: Violation,
-    open: (smaller: Smaller) => Promise<void>,
+    open: (smaller: ShrunkRun) => Promise<void>,
   ) {
     this.subject = subjectOf(shrinkable);
     this.definition = shrinkable.definition;
@@ -136,12 +136,12 @@ export function failingRun(
   parameters: Values,
   { seed, schedule, trace }: Run<unknown>,
   { property, step }: Pick<Violation, 'property' | 'step'>,
-): FailingRun<Values> {
+): FailingInput<Values> {
   const isGoal = definition.shrinking?.goals?.includes(property) ?? false;
   return { parameters, seed, schedule, property, until: trace.timeOf(step) + (isGoal ? GRACE : 0) };
 }
 
-export function subjectOf({ definition, build }: Shrinkable): Subject<Values, unknown> {
+export function subjectOf({ definition, build }: Shrinkable): ShrinkSubject<Values, unknown> {
   return {
     ...definition.shrinking,
     build,

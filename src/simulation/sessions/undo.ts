@@ -2,7 +2,7 @@
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Run } from '../../engine/sim/run.ts';
 import type { Branches } from './branches.ts';
-import type { Cursor, Position } from './cursor.ts';
+import type { Cursor, CursorPosition } from './cursor.ts';
 import type { Investigations } from './investigations.ts';
 
 /** The most actions that can be undone. Each keeps a run in memory. */
@@ -10,7 +10,7 @@ const MAX_ENTRIES = 30;
 
 interface Entry {
   readonly name: string;
-  readonly position: Position;
+  readonly position: CursorPosition;
   readonly takeBack: () => void;
   /** The run that the action led to, and how many branches and reports there were then. */
   readonly run: Run<unknown>;

@@ -11,7 +11,7 @@ import type {
   SimulationView,
 } from '../../shared/contract/simulation/simulation.ts';
 import { headlineOf, type Property, type Violation } from '../../engine/check/monitor.ts';
-import type { Command } from '../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../engine/scene/vocabulary.ts';
 import { namesOf } from '../../engine/sim/names.ts';
 import type { Node } from '../../engine/sim/node.ts';
 import type { Run } from '../../engine/sim/run.ts';
@@ -70,7 +70,7 @@ export function describeRun(
   definition: SimulationDefinition<unknown>,
   branch: Branch & PicturedRun,
   step: number,
-  commands: readonly Command[],
+  commands: readonly NodeCommand[],
   quietUntil?: Micros,
 ): RunView {
   const { values, system, run, charts } = branch;
@@ -220,7 +220,7 @@ function listOffers(
   node: Node<unknown>,
   moment: PicturedMoment<unknown>,
   system: System<unknown>,
-  commands: readonly Command[],
+  commands: readonly NodeCommand[],
 ): Offers {
   const form = definition.commandForm(node.id, system, commands);
   if (!form || node.status === 'crashed') return {};

@@ -12,7 +12,7 @@ import type { EventId, TraceView } from '../../engine/sim/trace.ts';
 import type { NodeDescription, SimulationDefinition } from '../catalog/kit/definition.ts';
 import { describeEvent } from './view.ts';
 
-export interface Asked {
+export interface WhyContext {
   readonly definition: SimulationDefinition<unknown>;
   readonly system: System<unknown>;
   readonly run: Run<unknown>;
@@ -34,7 +34,7 @@ const MAX_LINKS = 12;
  * @param label a field of the node at that moment, or `role`
  * @throws UserError for an unknown node or field
  */
-export async function explainValue(asked: Asked, step: number, node: NodeId, label: string): Promise<Answer> {
+export async function explainValue(asked: WhyContext, step: number, node: NodeId, label: string): Promise<Answer> {
   const { definition, system, run } = asked;
   const nameOf = namesOf(system);
   if (!system.nodes[node])

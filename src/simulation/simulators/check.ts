@@ -3,7 +3,7 @@ import type { Experiment } from '../../engine/scene/scene.ts';
 import { Random } from '../../engine/sim/random.ts';
 import type { Action, SimulationView } from '../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { initialInput, playVariant, loadSetup, type Script } from '../playground/variants.ts';
+import { initialInput, playVariant, loadSetup, type PlayerScript } from '../playground/variants.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { breakpointIn } from './experiments.ts';
 import { findingIn } from './proof.ts';
@@ -33,7 +33,7 @@ const ON_THE_PICTURE: ReadonlySet<Action['kind']> = new Set([
  * @returns what is wrong, a sentence or two each
  */
 export async function checkPreset(
-  script: Script,
+  script: PlayerScript,
   preset: number,
   pause: YieldToEventLoop,
   tries = 1,
@@ -61,7 +61,7 @@ export async function checkPreset(
 }
 
 async function checkSolution(
-  script: Script,
+  script: PlayerScript,
   { id, breakpoint }: Experiment,
   pause: YieldToEventLoop,
   tries: number,

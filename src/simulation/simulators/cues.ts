@@ -7,7 +7,7 @@ import type { CueView } from '../../shared/contract/simulation/simulator.ts';
 import type { Session } from '../sessions/session.ts';
 
 /** A run on the screen, which may be one of the two sides of a comparison. */
-export interface Side {
+export interface ShownRun {
   readonly session: Session;
   readonly view: SimulationView;
 }
@@ -30,7 +30,7 @@ export function findSettingCue(
  * Finds the click that an experiment asks for next. Returns undefined once the learner has made all clicks, or if this
  * side doesn't have the experiment's settings.
  */
-export function findClickCue(id: string, { session, view }: Side): CueView | undefined {
+export function findClickCue(id: string, { session, view }: ShownRun): CueView | undefined {
   const { monitor, step } = session.monitored;
   const cue = monitor instanceof ExperimentMonitor ? monitor.cueOf(id, step) : undefined;
   if (!cue?.action) return undefined;

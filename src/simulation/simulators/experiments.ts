@@ -6,9 +6,9 @@ import type { Micros } from '../../engine/sim/time.ts';
 import type { PlayView } from '../../shared/contract/simulation/playground.ts';
 import type { ExperimentView, SimulatorView } from '../../shared/contract/simulation/simulator.ts';
 import { buildStage } from '../catalog/system.ts';
-import type { Script } from '../playground/variants.ts';
+import type { PlayerScript } from '../playground/variants.ts';
 import type { Session } from '../sessions/session.ts';
-import { findClickCue, findSettingCue, type Side } from './cues.ts';
+import { findClickCue, findSettingCue, type ShownRun } from './cues.ts';
 import { findingIn, findProof } from './proof.ts';
 
 type Solution = NonNullable<ExperimentView['solution']>;
@@ -21,10 +21,10 @@ export function breakpointIn({ monitored: { monitor, step } }: Session, id: stri
 
 /** @param play what the sessions run */
 export function describeSimulator(
-  { presets, opening = 0 }: Script,
+  { presets, opening = 0 }: PlayerScript,
   play: Pick<PlayView, 'input' | 'initial'>,
-  own: Side,
-  twin: Side | undefined,
+  own: ShownRun,
+  twin: ShownRun | undefined,
 ): SimulatorView {
   const { preset: shown, shownUntil = -1 } = play.input;
   const scene = presets[shown]!;
@@ -81,7 +81,7 @@ const writtenNames = new WeakMap<Scene, readonly string[]>();
  * Finds a preset's nodes in the run on screen. A preset's ids are those of its own parameters. Another number of
  * servers shifts them, but the names stay.
  */
-function locate(ids: readonly number[], scene: Scene, { session, view }: Side): number[] {
+function locate(ids: readonly number[], scene: Scene, { session, view }: ShownRun): number[] {
   if (!writtenNames.has(scene)) {
     const { system } = buildStage(session.definition, scene, scene.seeds.first);
     writtenNames.set(scene, [...system.nodes.keys()].map(namesOf(system)));

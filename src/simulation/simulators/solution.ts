@@ -1,7 +1,7 @@
 /** Turns an experiment's solution into clicks at fixed times, and finds out what they lead to. */
-import type { Finding } from '../../engine/scene/experiment-monitor.ts';
+import type { ExperimentFinding } from '../../engine/scene/experiment-monitor.ts';
 import type { Alternatives, Experiment, Scene, SceneAction } from '../../engine/scene/scene.ts';
-import type { Scope } from '../../engine/scene/state.ts';
+import type { NamedNodes } from '../../engine/scene/state.ts';
 import type { Action } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { PlayInput } from '../../shared/contract/simulation/playground.ts';
@@ -12,7 +12,7 @@ import { resolveValues } from '../catalog/parameters.ts';
 import { record, repeat } from '../playground/acted.ts';
 import { PlayedRun, type Setup } from '../playground/played-run.ts';
 import type { Acted } from '../playground/saved-play.ts';
-import { initialInput, playVariant, loadSetup, type Script } from '../playground/variants.ts';
+import { initialInput, playVariant, loadSetup, type PlayerScript } from '../playground/variants.ts';
 import type { YieldToEventLoop } from '../sessions/runner.ts';
 import { resumeSession, type Session } from '../sessions/session.ts';
 import { answeredAt, MAX_WAIT_SECONDS } from './comparison.ts';
@@ -44,7 +44,7 @@ export interface Solution extends Demonstration {
 
 /** @throws UserError if there is no such solution, or if it doesn't lead to the experiment's result */
 export async function solve(
-  script: Script,
+  script: PlayerScript,
   id: string,
   pause: YieldToEventLoop,
   { reactionTime = BRISK, beforeClick }: SolveOptions = {},
@@ -90,7 +90,7 @@ export async function solve(
 
 /** Finds when a solution's result is complete on both sides, if its preset has a comparison. */
 export async function findComparisonEnd(
-  script: Script,
+  script: PlayerScript,
   { input, acted, from, to }: Solution,
   pause: YieldToEventLoop,
 ): Promise<Micros> {
@@ -116,7 +116,12 @@ export async function openAfterPrelude(
   return session;
 }
 
-async function awaitFinding(session: Session, id: string, from: Micros, pace: Micros): Promise<Finding | undefined> {
+async function awaitFinding(
+  session: Session,
+  id: string,
+  from: Micros,
+  pace: Micros,
+): Promise<ExperimentFinding | undefined> {
   for (let second = 0; second <= PATIENCE_SECONDS && !findingIn(session, id); second++)
     await session.moveTo(from + second * pace);
   return findingIn(session, id);
@@ -164,7 +169,7 @@ class Rehearsal extends PlayedRun {
     this.delay = () => Math.round(reactionTime() * setup.definition.pace) + 1;
   }
 
-  override act(action: SceneAction, scope: Scope): readonly Action[] {
+  override act(action: SceneAction, scope: NamedNodes): readonly Action[] {
     const waiting = this.start([{ kind: 'wait', time: this.delay() }]);
     while (!waiting.hasEnded && this.advance());
     const actions = super.act(action, scope);

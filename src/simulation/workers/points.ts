@@ -1,7 +1,7 @@
 /** Runs a scenario at all of its points with all of its seeds. */
 import { splitIntoBatches, mergeBatchResults, sharesOf, WHOLE, type BatchResult } from '../scenario/batch.ts';
 import type { PointTally } from '../scenario/findings.ts';
-import type { Point } from '../scenario/sweep.ts';
+import type { SweepPoint } from '../scenario/sweep.ts';
 import type { WorkerPool } from './worker-pool.ts';
 
 /** How many seeds a thread gets at a time. */
@@ -16,7 +16,7 @@ const BATCH = 5;
  */
 export async function tallyPoints(
   pool: Pick<WorkerPool, 'carryOut'>,
-  points: readonly Point[],
+  points: readonly SweepPoint[],
   onProgress?: (done: number) => void,
 ): Promise<readonly PointTally[]> {
   const results: BatchResult[] = [];

@@ -6,14 +6,14 @@ import type { Ruling } from '../../shared/contract/simulation/playground.ts';
 import type { SceneView } from '../../shared/contract/simulation/simulation.ts';
 import type { SerializedError } from '../../shared/util/user-error.ts';
 import type { Breaks, Comparison, Progress, Replay } from '../../design/report/answers.ts';
-import type { FaultInjection, Story } from '../../design/report/live/playback.ts';
+import type { FaultInjection, PlaybackStory } from '../../design/report/live/playback.ts';
 import type { Design } from '../../design/run/design.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Assessment } from '../../design/checks/assess.ts';
 import type { Check, Submission } from '../../design/checks/check.ts';
 import type { HistoryVerdict } from '../histories/finding.ts';
-import type { Judged, JudgeOptions } from '../histories/judge.ts';
-import type { Account } from '../scenario/account.ts';
+import type { HistoryJudgment, JudgeOptions } from '../histories/judge.ts';
+import type { ScenarioAccount } from '../scenario/account.ts';
 import type { Batch, BatchResult } from '../scenario/batch.ts';
 import type { Counterexample, FailureRef } from '../scenario/failing/counterexample.ts';
 import type { ShownWord } from '../catalog/user-systems/program/shown.ts';
@@ -36,17 +36,17 @@ export type Task =
   | { readonly kind: 'breaks'; readonly design: Design }
   | { readonly kind: 'comparison'; readonly designs: readonly [Design, Design] }
   | { readonly kind: 'assessment'; readonly submission: Submission; readonly checks: readonly Check[] }
-  | { readonly kind: 'playback'; readonly design: Design; readonly of: Story | FaultInjection }
+  | { readonly kind: 'playback'; readonly design: Design; readonly of: PlaybackStory | FaultInjection }
   | { readonly kind: 'replay'; readonly text: string; readonly replay: Replay };
 
 /** The verdict on a history, in words. */
-export interface JudgedHistory extends Pick<Judged, 'hint'> {
+export interface JudgedHistory extends Pick<HistoryJudgment, 'hint'> {
   readonly verdict: HistoryVerdict;
   readonly lines: readonly string[];
 }
 
 /** A run to open in a panel, with the scenario's texts for the reader. */
-export interface Played {
+export interface RunToOpen {
   readonly scene: SceneView;
   readonly session: SavedSession;
   /** The recorded actions of the nodes, if the run can't be repeated without them. */
@@ -65,8 +65,8 @@ export interface PlayedDesign {
 export type Reply =
   | { readonly kind: 'batch'; readonly result: BatchResult }
   | { readonly kind: 'counterexample'; readonly found: Counterexample }
-  | { readonly kind: 'account'; readonly account: Account }
-  | { readonly kind: 'play'; readonly played: Played }
+  | { readonly kind: 'account'; readonly account: ScenarioAccount }
+  | { readonly kind: 'play'; readonly played: RunToOpen }
   | { readonly kind: 'ruling'; readonly ruling: Ruling }
   | { readonly kind: 'history'; readonly judged: JudgedHistory }
   | { readonly kind: 'flow'; readonly report: FlowReport }

@@ -3,7 +3,7 @@ import type { FlowReport } from '../../shared/contract/flow/report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow/flow.ts';
 import type { Ruling } from '../../shared/contract/simulation/playground.ts';
 import type { Breaks, Comparison, Replay } from '../../design/report/answers.ts';
-import type { FaultInjection, Story } from '../../design/report/live/playback.ts';
+import type { FaultInjection, PlaybackStory } from '../../design/report/live/playback.ts';
 import { IN_PARTS } from '../../engine/check/import/events.ts';
 import type { Design } from '../../design/run/design.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
@@ -14,12 +14,12 @@ import type { Check, Submission } from '../../design/checks/check.ts';
 import type { Batch, BatchResult } from '../scenario/batch.ts';
 import type { Counterexample, FailureRef } from '../scenario/failing/counterexample.ts';
 import type { JudgeOptions } from '../histories/judge.ts';
-import type { Account } from '../scenario/account.ts';
+import type { ScenarioAccount } from '../scenario/account.ts';
 import type { SavedSession } from '../catalog/saved.ts';
 import type {
   JudgedHistory,
   OnProgress,
-  Played,
+  RunToOpen,
   PlayedDesign,
   Reply,
   Task,
@@ -36,7 +36,7 @@ export interface DesignPool {
   ): Promise<Assessment<Checks> | undefined>;
   whatBreaks(design: Design, onProgress?: OnProgress): Promise<Breaks | undefined>;
   compare(one: Design, other: Design, onProgress?: OnProgress): Promise<Comparison | undefined>;
-  playback(design: Design, of: Story | FaultInjection): Promise<PlayedDesign | undefined>;
+  playback(design: Design, of: PlaybackStory | FaultInjection): Promise<PlayedDesign | undefined>;
   /** The run behind an answer, to open in a panel. @param text of the design */
   replay(text: string, replay: Replay): Promise<SavedSession | undefined>;
 }
@@ -55,9 +55,9 @@ export interface WorkerPool extends DesignPool {
    */
   counterexample(of: FailureRef, isShrunk: boolean): Promise<Counterexample | undefined>;
   /** Describes the events of a run. Returns undefined if the pool was stopped. */
-  account(scene: number, seed: number): Promise<Account | undefined>;
+  account(scene: number, seed: number): Promise<ScenarioAccount | undefined>;
   /** Plays a run to open in a panel. Returns undefined if the pool was stopped. */
-  play(scene: number, seed: number): Promise<Played | undefined>;
+  play(scene: number, seed: number): Promise<RunToOpen | undefined>;
   /** Rules on whether a level can still be won after these choices. Returns undefined if the pool was stopped. */
   rule(scene: number, choices: readonly number[]): Promise<Ruling | undefined>;
   /**
@@ -144,12 +144,12 @@ class Pool implements WorkerPool {
     return reply?.kind === 'counterexample' ? reply.found : undefined;
   }
 
-  async account(scene: number, seed: number): Promise<Account | undefined> {
+  async account(scene: number, seed: number): Promise<ScenarioAccount | undefined> {
     const reply = await this.do({ kind: 'account', scene, seed });
     return reply?.kind === 'account' ? reply.account : undefined;
   }
 
-  async play(scene: number, seed: number): Promise<Played | undefined> {
+  async play(scene: number, seed: number): Promise<RunToOpen | undefined> {
     const reply = await this.do({ kind: 'play', scene, seed });
     return reply?.kind === 'play' ? reply.played : undefined;
   }
@@ -188,7 +188,7 @@ class Pool implements WorkerPool {
     return reply?.kind === 'comparison' ? reply.comparison : undefined;
   }
 
-  async playback(design: Design, of: Story | FaultInjection): Promise<PlayedDesign | undefined> {
+  async playback(design: Design, of: PlaybackStory | FaultInjection): Promise<PlayedDesign | undefined> {
     const reply = await this.do({ kind: 'playback', design, of });
     return reply?.kind === 'playback' ? reply : undefined;
   }

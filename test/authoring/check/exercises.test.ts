@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { checksOfExercise } from '../../../src/authoring/check/exercises.ts';
-import type { Report } from '../../../src/authoring/check/report.ts';
+import type { ReportProblem } from '../../../src/authoring/check/report.ts';
 import type { Exercise } from '../../../src/course/pack/model.ts';
 import { python, type Language } from '../../../src/course/grader/languages/language.ts';
 import type { Grader, Verdict } from '../../../src/course/grader/verdict.ts';
@@ -47,7 +47,7 @@ async function checked(changed: Files, more: Partial<Exercise> = {}, toolchain?:
   const exercise = { ...(JSON.parse(SETTINGS) as Exercise), ...more };
   const [files, { signal }] = [memoryFiles({ ...FINE, ...changed }), new AbortController()];
   const grading = { files, grader: { grade } as Grader, timeLimitFactor: 2, signal };
-  const report: Report = (file, { line }, message) => problems.push(`${file}:${line} ${message}`);
+  const report: ReportProblem = (file, { line }, message) => problems.push(`${file}:${line} ${message}`);
   const hasAlternative = `${PYTHON}/alternative/solution.py` in changed;
   const translations = [
     { language: { ...python, toolchain }, folder: PYTHON, files: ['solution.py'], hasAlternative, mutants: ['m'] },

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import path from 'node:path';
-import type { Report } from '../../../src/authoring/check/report.ts';
+import type { ReportProblem } from '../../../src/authoring/check/report.ts';
 import { carryOutAll, compileAll, type PackScenario } from '../../../src/authoring/check/scenarios.ts';
 import type { WorkerPool } from '../../../src/simulation/workers/worker-pool.ts';
-import type { Trial } from '../../../src/simulation/scenario/trial.ts';
+import type { ScenarioTrial } from '../../../src/simulation/scenario/trial.ts';
 
 const TEXT = 'scenario "A"\nsystem raft\nseeds 2..9\nuntil 2s\nfinally: some server is leader\n';
 const outcomes = [40, 50].map((line) => ({ claim: 'finally: no server is leader', at: { line, column: 1 } }));
@@ -13,14 +13,14 @@ const failure = (claim: number | null, kind = 'claim', why = 'No.') => ({ claim,
 async function told(own: Partial<PackScenario>, trial: object | Error, stops = false): Promise<string> {
   const log: string[] = [];
   const stopper = new AbortController();
-  const report: Report = (file, { line }, message, remedy) =>
+  const report: ReportProblem = (file, { line }, message, remedy) =>
     log.push(`${file}:${line} ${message}${trial instanceof Error ? ` ${remedy}` : ''}`);
   const carryOut: WorkerPool['carryOut'] = async (batches, onResult) => {
     log.push(batches.map(({ scene, seeds }) => `${scene}: ${seeds.first}..${seeds.last} by ${seeds.step}`).join());
     if (stops) stopper.abort();
     if (batches[0]!.scene > 0) return;
     if (trial instanceof Error) throw trial;
-    const trials = [{ seed: 2, failures: [], doubts: [], ...trial } as unknown as Trial];
+    const trials = [{ seed: 2, failures: [], doubts: [], ...trial } as unknown as ScenarioTrial];
     onResult({ scene: 0, done: 1, failed: [], noted: [], ['failures' in trial ? 'failed' : 'noted']: trials });
   };
   const pool = () => (log.push('start'), { carryOut, stop: () => void log.push('stop') } as WorkerPool);

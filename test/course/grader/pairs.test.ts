@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { Random } from '../../../src/engine/sim/random.ts';
 import type { Disturb, Grading } from '../../../src/course/grader/grading/api.ts';
 import type { SeededFailure } from '../../../src/course/grader/grading/failures.ts';
-import { tryPairs, type Seeds } from '../../../src/course/grader/grading/pairs/pairs.ts';
+import { tryPairs, type PairSeeds } from '../../../src/course/grader/grading/pairs/pairs.ts';
 import { sandbox } from './realm-support.ts';
 import { sentencesOf } from './account/support.ts';
 
@@ -37,7 +37,7 @@ function mailALetter(t: Grading, disturb: Disturb): void {
 }
 
 /** The schedules that are tried for a run whose places offer these kinds, such as `a0 b2`. */
-function tried(places: readonly (readonly string[])[], runs: number, seeds: Seeds = {}): readonly string[] {
+function tried(places: readonly (readonly string[])[], runs: number, seeds: PairSeeds = {}): readonly string[] {
   const all = places.flatMap((kinds, index) => kinds.map((kind) => ({ place: index, kind })));
   const told: string[] = [];
   tryPairs(Random.fromSeed(1), runs, seeds, (schedule, seed) => {

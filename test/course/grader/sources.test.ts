@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
-import { Sources } from '../../../src/course/grader/job/sources.ts';
+import { LearnerSources } from '../../../src/course/grader/job/sources.ts';
 import { go, type Language } from '../../../src/course/grader/languages/language.ts';
 import { resolveImport } from '../../../src/course/grader/realm/program.ts';
 
 describe('places in the learner’s files', () => {
   const REPORTED = 9;
   const column = (line: number, language?: Language | null, file = 'a') =>
-    new Sources([{ path: 'a', text: '  x\n' }], [], 'a', language).refine({ file, line, column: REPORTED }).column;
+    new LearnerSources([{ path: 'a', text: '  x\n' }], [], 'a', language).refine({ file, line, column: REPORTED })
+      .column;
 
   it('begin with the code of their line in other languages', () =>
     assert.deepEqual({ indented: column(1, go), empty: column(2, go) }, { indented: 3, empty: 1 }));
@@ -41,7 +42,7 @@ describe('places in the learner’s files', () => {
     it(title, () => {
       for (const [compiled, written] of places) {
         const [code, text] = [compiled, written].map((marked) => marked.replace('^', ''));
-        const sources = new Sources([{ path: 'a', text }], [{ path: 'a', code }], 'a');
+        const sources = new LearnerSources([{ path: 'a', text }], [{ path: 'a', code }], 'a');
         const at = sources.refine({ file: 'a', line: 1, column: compiled.indexOf('^') + 1 }).column - 1;
         assert.equal(`${text.slice(0, at)}^${text.slice(at)}`, written, `from ${compiled}`);
       }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { Random } from '../../../src/engine/sim/random.ts';
 import type { Draw, Grading } from '../../../src/course/grader/grading/api.ts';
 import type { SeededFailure } from '../../../src/course/grader/grading/failures.ts';
-import { Choices } from '../../../src/course/grader/grading/steps/choices.ts';
+import { RecordedChoices } from '../../../src/course/grader/grading/steps/choices.ts';
 import { listAllPlans } from '../../../src/course/grader/grading/steps/every.ts';
 import { sandbox } from './realm-support.ts';
 import { callsOf } from './account/support.ts';
@@ -79,7 +79,7 @@ describe('every run of a few steps', () => {
 });
 
 describe('choices', () => {
-  const draw = (choices: Choices) => [
+  const draw = (choices: RecordedChoices) => [
     choices.next(),
     choices.integer(10),
     choices.between(5, 7),
@@ -92,16 +92,25 @@ describe('choices', () => {
 
   it('are the same when they are repeated, and the simplest if there are none', () => {
     for (let seed = 1; seed <= 50; seed++) {
-      const choices = new Choices(Random.fromSeed(seed));
+      const choices = new RecordedChoices(Random.fromSeed(seed));
       const drawn = draw(choices);
-      assert.deepEqual(draw(new Choices(choices.made)), drawn);
+      assert.deepEqual(draw(new RecordedChoices(choices.made)), drawn);
     }
-    assert.deepEqual(draw(new Choices([])), [0, 0, 5, false, true, false, 'a', 0]);
-    assert.deepEqual(draw(new Choices([250_000, 99, 9, 9, 9, 9, 9_999])), [0.25, 9, 7, true, true, false, 'c', 5_000]);
+    assert.deepEqual(draw(new RecordedChoices([])), [0, 0, 5, false, true, false, 'a', 0]);
+    assert.deepEqual(draw(new RecordedChoices([250_000, 99, 9, 9, 9, 9, 9_999])), [
+      0.25,
+      9,
+      7,
+      true,
+      true,
+      false,
+      'c',
+      5_000,
+    ]);
   });
 
   it('stay within their bounds, and reach them', () => {
-    const all = Array.from({ length: 300 }, (_, seed) => new Choices(Random.fromSeed(seed + 1)));
+    const all = Array.from({ length: 300 }, (_, seed) => new RecordedChoices(Random.fromSeed(seed + 1)));
     assert.deepEqual(new Set(all.map((choices) => choices.between(5, 7))), new Set([5, 6, 7]));
     assert.deepEqual(new Set(all.map((choices) => choices.pick(['a', 'b']))), new Set(['a', 'b']));
     const amounts = all.map((choices) => choices.upTo(5_000));

@@ -1,5 +1,5 @@
 /** Packs for tests: files in memory, and a small valid pack to damage. */
-import { FileTooLarge, type Entry, type PackFiles } from '../../../src/course/pack/files/files.ts';
+import { FileTooLarge, type FolderEntry, type PackFiles } from '../../../src/course/pack/files/files.ts';
 import { loadPack } from '../../../src/course/pack/loading/load-pack.ts';
 import type { PackOrigin, PackProblem, PackResult } from '../../../src/course/pack/model.ts';
 
@@ -10,7 +10,7 @@ export function memoryFiles(files: Files, root = '/packs/sample'): PackFiles {
     root,
     async list(folder) {
       const prefix = folder === '' ? '' : `${folder}/`;
-      const entries = new Map<string, Entry>();
+      const entries = new Map<string, FolderEntry>();
       for (const path of Object.keys(files)) {
         if (!path.startsWith(prefix)) continue;
         const [name = '', ...rest] = path.slice(prefix.length).split('/');

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { checkEstimates, type Quantity } from '../../../src/course/practice/estimates.ts';
+import { checkEstimates, type EstimatedQuantity } from '../../../src/course/practice/estimates.ts';
 import type { Estimate } from '../../../src/course/pack/model.ts';
 
 const estimate = (id: string, unit: string, times: Estimate['times'], more: Partial<Estimate> = {}): Estimate => ({
@@ -98,7 +98,7 @@ describe('the numbers of a candidate', () => {
   });
 
   it("are remembered for the interviewer's next questions", () => {
-    const known = new Map<string, Quantity>();
+    const known = new Map<string, EstimatedQuantity>();
     checkEstimates(LOAD, ['1000', '100', '100'], known);
     assert.equal(
       checkEstimates([estimate('later', '', ['in flight', 10])], ['1000'], known)[0]?.because,

@@ -1,8 +1,8 @@
 /** The answers agree with what can be worked out on paper. test/transcripts/answers has their words. */
 import assert from 'node:assert/strict';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
-import { sentenceOf, type Progress, type Row } from '../../../src/design/report/answers.ts';
-import { Budget } from '../../../src/design/report/budget.ts';
+import { sentenceOf, type Progress, type ReportRow } from '../../../src/design/report/answers.ts';
+import { ReportBudget } from '../../../src/design/report/budget.ts';
 import { listFailures } from '../../../src/design/report/failures.ts';
 import { measureBaseline } from '../../../src/design/report/incident.ts';
 import { findLoadLimit } from '../../../src/design/report/limit.ts';
@@ -26,7 +26,7 @@ function outcomeIn(text: string, key: string): FailureOutcome {
   return runFailure(checkUp(design, 10), measureBaseline(design, ownLoad(design)), failure);
 }
 
-const rowOf = (text: string, key: string): Row => outcomeIn(text, key).row;
+const rowOf = (text: string, key: string): ReportRow => outcomeIn(text, key).row;
 
 /** The database takes 2 / 20 ms = 100 queries a second. */
 const small = (load: number, ...more: string[]): string =>
@@ -164,7 +164,7 @@ describe('a report with too little time for all failures', () => {
   );
 
   it('tries those that reach the most requests, and says so', () => {
-    const { failures, untried, notes } = whatBreaks(design, undefined, new Budget(100_000));
+    const { failures, untried, notes } = whatBreaks(design, undefined, new ReportBudget(100_000));
     assert.deepEqual(failures.map(({ cause }) => cause).toSorted(), [
       'A zone is gone for 60 s, and with it db',
       'db is down for 60 s',
@@ -198,7 +198,7 @@ describe('on a thread, "What breaks first?"', () => {
 
   it('opens the run past a limit that is thousands of times the load', async () => {
     const [pool, text] = [poolOf(), drawn('users[10 requests/s] --> api[API x99] --> db[(Orders x16)]')];
-    const session = await pool.replay(text, whatBreaks(designOf(text), undefined, new Budget(0)).limit.replay);
+    const session = await pool.replay(text, whatBreaks(designOf(text), undefined, new ReportBudget(0)).limit.replay);
     pool.stop();
     assert.equal(ownLoad(designOf(session!.design!)), 250);
   });

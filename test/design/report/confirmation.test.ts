@@ -1,4 +1,4 @@
-import { Budget } from '../../../src/design/report/budget.ts';
+import { ReportBudget } from '../../../src/design/report/budget.ts';
 import { findClaim, confirmRow } from '../../../src/design/report/confirmation.ts';
 import { listFailures } from '../../../src/design/report/failures.ts';
 import { measureBaseline, runIncident } from '../../../src/design/report/incident.ts';
@@ -19,7 +19,7 @@ examples(new URL('./confirmations.txt', import.meta.url), (input) => {
   const { row: estimate, effect } = tellIncident({ test: usual, breaches: new Map() }, incident);
   const claim = findClaim(incident, effect);
   if (!claim) return 'nothing to check';
-  const row = confirmRow(estimate, symptom ? { ...claim, symptom, size: Number(size) } : claim, new Budget());
+  const row = confirmRow(estimate, symptom ? { ...claim, symptom, size: Number(size) } : claim, new ReportBudget());
   return [
     `effect: ${row.effect}`,
     `harm: ${row.harm}`,

@@ -7,14 +7,14 @@ import { findLoadLimit } from '../../../src/design/report/limit.ts';
 import { ownLoad } from '../../../src/design/report/load.ts';
 import { checkUp } from '../../../src/design/report/overview.ts';
 import { runFailure, whatBreaks } from '../../../src/design/report/what-breaks.ts';
-import { Budget } from '../../../src/design/report/budget.ts';
+import { ReportBudget } from '../../../src/design/report/budget.ts';
 import { planOf } from '../../../src/design/run/plan.ts';
 import { assertBetween } from '../run/designs.ts';
 import { designOf } from '../drawings.ts';
 import { drawn } from './told.ts';
 
 /** Finds a design's first limit. The budget is zero, so no failure is simulated. */
-const firstLimitOf = (text: string) => whatBreaks(designOf(text), undefined, new Budget(0)).limit;
+const firstLimitOf = (text: string) => whatBreaks(designOf(text), undefined, new ReportBudget(0)).limit;
 
 function outcomeIn(text: string, key: string) {
   const design = designOf(text);

@@ -1,7 +1,7 @@
 /** What holds for the report about any design. A row's claims are checked in a run of its own, made from its replay. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { sentenceOf, type Breaks, type Row } from '../../../src/design/report/answers.ts';
+import { sentenceOf, type Breaks, type ReportRow } from '../../../src/design/report/answers.ts';
 import { buildOverview } from '../../../src/design/report/overview.ts';
 import { Trial } from '../../../src/design/report/trial.ts';
 import { whatBreaks } from '../../../src/design/report/what-breaks.ts';
@@ -45,7 +45,7 @@ const drawings = fc
   );
 
 /** For each phrase of a row, whether the run shows it. */
-function* claimsIn(row: Row, design: Design): Iterable<readonly [string, boolean]> {
+function* claimsIn(row: ReportRow, design: Design): Iterable<readonly [string, boolean]> {
   const { scale, schedule, seed, at, counts = [] } = row.replay;
   const end = Math.ceil(Math.max(at, ...schedule.map((each) => each.at)) / 1e6) + (schedule.length > 1 ? 60 : 0);
   const trial = new Trial(applyCounts(design, counts), scale, schedule, seed).runUntil(

@@ -1,5 +1,5 @@
 /** Answers as lines of text. */
-import { sentenceOf, type Progress, type Replay, type Row } from '../../../src/design/report/answers.ts';
+import { sentenceOf, type Progress, type Replay, type ReportRow } from '../../../src/design/report/answers.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import { chart } from '../drawings.ts';
 
@@ -21,7 +21,7 @@ export function opened({ scale, seed, schedule, at, counts = [] }: Replay): stri
   return [`opens at ${at / 1e6} s`, ...unusual, ...sizes, ...deedsOf(schedule)].join(', ');
 }
 
-export function* told(row: Row): Iterable<string> {
+export function* told(row: ReportRow): Iterable<string> {
   yield* [sentenceOf(row), `  ${row.harm}: ${row.boxes.join(', ')}; ${opened(row.replay)}`];
   const check = row.check ?? row.confirmation;
   if (check) yield `  ${check}`;

@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict';
 import type { Design, RequestKind } from '../../../src/design/run/design.ts';
-import { isTaken, buildRoutes, type Hop, type RouteStep } from '../../../src/design/run/routes.ts';
+import { isTaken, buildRoutes, type RouteHop, type RouteStep } from '../../../src/design/run/routes.ts';
 import { arrowsIn, design, labeled, ORDER, READ, shop } from './designs.ts';
 
 /** A line for each box that calls another. `~` doesn't wait, `?` is only on a miss, and `.` ends a cycle. */
 function way(subject: Design, request: RequestKind): readonly string[] {
-  const hop = ({ to, waits, isLast }: Hop): string => `${waits ? '' : '~'}${subject.boxes[to]!.id}${isLast ? '.' : ''}`;
+  const hop = ({ to, waits, isLast }: RouteHop): string =>
+    `${waits ? '' : '~'}${subject.boxes[to]!.id}${isLast ? '.' : ''}`;
   const step = ({ purpose, options, standbys, onMiss }: RouteStep): string =>
     [
       purpose === 'call' ? '' : `${purpose} `,

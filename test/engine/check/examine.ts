@@ -1,4 +1,4 @@
-import { missed, Progress, type Deadline, type Goal } from '../../../src/engine/check/liveness.ts';
+import { missed, LivenessMonitor, type Deadline, type LivenessGoal } from '../../../src/engine/check/liveness.ts';
 import type { Monitor, Violation } from '../../../src/engine/check/monitor.ts';
 import { endOfFaults } from '../../../src/engine/sim/chaos.ts';
 import { FAULT_NAMES } from '../../../src/engine/sim/faults.ts';
@@ -6,17 +6,17 @@ import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../src/engine/sim/simulator.ts';
 import type { System } from '../../../src/engine/sim/system.ts';
 import type { Micros } from '../../../src/engine/sim/time.ts';
-import type { Recorder } from '../../../src/engine/sim/trace.ts';
+import type { TraceRecorder } from '../../../src/engine/sim/trace.ts';
 
 export interface Examination<Message> extends Deadline {
   readonly system: System<Message>;
   readonly seed: number;
   /** The faults and commands before faults stop. Later entries are left out. */
   readonly schedule: Schedule;
-  readonly goal?: Goal<Message>;
+  readonly goal?: LivenessGoal<Message>;
   readonly monitor?: Monitor<Message>;
   /** Receives the events. */
-  readonly trace?: Recorder;
+  readonly trace?: TraceRecorder;
 }
 
 export interface ExaminationResult<Message> {
@@ -36,7 +36,7 @@ export function examine<Message>(examination: Examination<Message>): Examination
     ...endOfFaults(everyone, faultsStop, FAULT_NAMES),
   ];
   const simulator = new Simulator({ system, seed, schedule, ...(trace ? { trace } : {}) });
-  const progress = goal && new Progress(goal, { faultsStop, within });
+  const progress = goal && new LivenessMonitor(goal, { faultsStop, within });
   const ended = (violation: Violation | undefined) => ({
     violation,
     reachedAfter: progress?.state.reachedAfter,

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Progress, type Goal } from '../../../src/engine/check/liveness.ts';
+import { LivenessMonitor, type LivenessGoal } from '../../../src/engine/check/liveness.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import { Echo, echoSystem } from '../sim/echo.ts';
 import { scheduleOf } from '../sim/script.ts';
@@ -8,7 +8,7 @@ import { monitorOf } from './kit.ts';
 
 const heard = (life: unknown) => (life instanceof Echo ? life.seen.filter((line) => line.startsWith('5')).length : 0);
 
-const ALL_HEARD: Goal<number> = {
+const ALL_HEARD: LivenessGoal<number> = {
   property: { id: 'heard', title: 'Heard', meaning: 'Node 1 has heard of one more 5.', source: 'test', section: '' },
   begin: ({ nodes }) => heard(nodes[1]?.life),
   isReached: ({ nodes }, begun) => heard(nodes[1]?.life) > (begun as number),
@@ -52,7 +52,7 @@ describe('liveness', () => {
       system: echoSystem(2),
       seed: 1,
       schedule: scheduleOf('900 e0 timer a 120, 900 e0 timer b 170'),
-      monitor: () => new Progress(ALL_HEARD, DEADLINE),
+      monitor: () => new LivenessMonitor(ALL_HEARD, DEADLINE),
       interval: 1,
     });
     missing.advanceUntil(2000);

@@ -6,12 +6,12 @@ import {
   type Condition,
   type NodeSet,
   type Predicate,
-  type Quantity,
+  type NodeQuantifier,
   type Scene,
   type SceneAction,
   type Statement,
   type Strand,
-  type Value,
+  type SceneValue,
 } from '../../../src/engine/scene/scene.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
 import { stageFor } from '../../../src/simulation/catalog/stage.ts';
@@ -27,20 +27,25 @@ export const union = (...of: NodeSet[]): NodeSet => ({ kind: 'union', of });
 export const except = (of: NodeSet, without: NodeSet): NodeSet => ({ kind: 'except', of, without });
 
 export const is = (word: string): Predicate => ({ kind: 'is', word });
-export const has = (field: string, by: '=' | '>=' | '>', value: Value): Predicate => ({
+export const has = (field: string, by: '=' | '>=' | '>', value: SceneValue): Predicate => ({
   kind: 'field',
   field,
   by,
   value: { kind: 'literal', value },
 });
-const counting = (quantity: Quantity, of: NodeSet, are: Predicate): Condition => ({ kind: 'nodes', quantity, of, are });
+const counting = (quantity: NodeQuantifier, of: NodeSet, are: Predicate): Condition => ({
+  kind: 'nodes',
+  quantity,
+  of,
+  are,
+});
 export const some = (of: NodeSet, are: Predicate) => counting({ kind: 'at least', count: 1 }, of, are);
 export const every = (of: NodeSet, are: Predicate) => counting({ kind: 'every' }, of, are);
 export const atMost = (count: number, of: NodeSet, are: Predicate) => counting({ kind: 'at most', count }, of, are);
 export const event = (
   name: string,
   at: NodeSet | null = null,
-  where: Readonly<Record<string, Value>> = {},
+  where: Readonly<Record<string, SceneValue>> = {},
 ): Condition => ({
   kind: 'event',
   name,

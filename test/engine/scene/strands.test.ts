@@ -2,19 +2,19 @@ import assert from 'node:assert/strict';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import { withReason } from '../../../src/engine/scene/describe.ts';
 import { drawSceneFaults, SceneRun } from '../../../src/engine/scene/scene-run.ts';
-import type { Stage } from '../../../src/engine/scene/vocabulary.ts';
+import type { SceneSetup } from '../../../src/engine/scene/vocabulary.ts';
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { stageFor } from '../../../src/simulation/catalog/stage.ts';
 import { examples } from '../../harness/expected.ts';
 
 /** Three Raft servers, for 10 ms: too short for an election, so only the scene makes anything happen. */
-function startScene(text: string, changes: Partial<Stage<unknown>> = {}): SceneRun<unknown> {
+function startScene(text: string, changes: Partial<SceneSetup<unknown>> = {}): SceneRun<unknown> {
   const scene = compileOrThrow(`scenario "A test" system raft { nodes 3 } until 10ms ${text}`);
   return new SceneRun(scene, { ...stageFor(scene, 1), ...changes }, 1);
 }
 
 /** Runs a scene, and lists what it says, fails at and plots, with times in microseconds. */
-function outcome(text: string, changes?: Partial<Stage<unknown>>): string {
+function outcome(text: string, changes?: Partial<SceneSetup<unknown>>): string {
   const run = startScene(text, changes);
   run.finish();
   const said = run.remarks.map((remark) => `${remark.time} µs: says "${remark.text}"`);
@@ -42,7 +42,7 @@ describe('a short scene', () => {
 
   it("fails at a command that the system rejects, but doesn't hide the system's own errors", () => {
     const text = 'at 1ms { c1 does "get x" c1 does "get y" }';
-    const rejecting = (Type: ErrorConstructor): Partial<Stage<unknown>> => ({
+    const rejecting = (Type: ErrorConstructor): Partial<SceneSetup<unknown>> => ({
       checkCommand(_, told) {
         if (told.length > 0) throw new Type(JSON.stringify(told));
       },

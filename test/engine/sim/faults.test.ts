@@ -1,9 +1,9 @@
 import { inspect } from 'node:util';
-import { faultOf, harms, type FaultAction, type Wording } from '../../../src/engine/sim/faults.ts';
+import { faultOf, harms, type FaultAction, type FaultWording } from '../../../src/engine/sim/faults.ts';
 import { examples } from '../../harness/expected.ts';
 import { actionOf } from './script.ts';
 
-const WORDS: Wording = { node: (node) => `e${node}`, duration: (time) => `${time} µs`, quality: () => 'badly' };
+const WORDS: FaultWording = { node: (node) => `e${node}`, duration: (time) => `${time} µs`, quality: () => 'badly' };
 
 function entryOf(text: string): string {
   const action = actionOf(text) as FaultAction;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Context, Process } from '../../../src/engine/sim/process.ts';
-import { RecordedProcess, ReplayedProcess, type Turn } from '../../../src/engine/sim/recorded-process.ts';
+import { RecordedProcess, ReplayedProcess, type ProcessReaction } from '../../../src/engine/sim/recorded-process.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import type { System } from '../../../src/engine/sim/system.ts';
 import { scheduleOf } from './script.ts';
@@ -56,7 +56,7 @@ describe('a recorded process', () => {
   };
 
   it('repeats the same events, and can be rewound', () => {
-    const lives: Turn[][][] = [[], [], []];
+    const lives: ProcessReaction[][][] = [[], [], []];
     const original = runOf(
       (context, life) =>
         new RecordedProcess(context, (watched) => new Gossip(watched), (lives[context.node]![life - 1] = []), {
@@ -64,7 +64,7 @@ describe('a recorded process', () => {
           shown: (shown) => shown,
         }),
     );
-    const copy = JSON.parse(JSON.stringify(lives)) as Turn[][][];
+    const copy = JSON.parse(JSON.stringify(lives)) as ProcessReaction[][][];
     const replayed = runOf((context, life) => new ReplayedProcess(context, copy[context.node]![life - 1]!));
     assert.ok(original.steps > 100);
     const events = ({ trace }: Run<unknown>) => Array.from({ length: trace.length }, (_, id) => trace.at(id));

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Stateful, type Parts } from '../../../src/engine/sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../../../src/engine/sim/stateful.ts';
 
 class Counter extends Stateful {
   state = { count: 0 };
@@ -16,7 +16,7 @@ class Collector extends Stateful {
   readonly total = new Counter();
   readonly byParity = [new Counter(), new Counter()];
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { total: this.total, byParity: this.byParity };
   }
 

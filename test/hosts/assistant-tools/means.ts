@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
-import type { Answer, Means } from '../../../src/hosts/assistant-tools/tool.ts';
+import type { ToolResult, Means } from '../../../src/hosts/assistant-tools/tool.ts';
 import { startSearch } from '../../../src/hosts/search/search-thread.ts';
 import { compile } from '../../../src/simulation/scenario/compile/compile.ts';
 import { editorTools } from '../../../src/hosts/assistant-tools/tools.ts';
@@ -31,7 +31,7 @@ export function call(
   input: unknown,
   signal = new AbortController().signal,
   others: Partial<Means> = {},
-): Promise<Answer> {
+): Promise<ToolResult> {
   const tool = editorTools.find((each) => each.name === name);
   if (!tool) throw new Error(`There is no tool "${name}".`);
   return tool.call(input, { ...means, ...others }, signal);

@@ -3,7 +3,7 @@ import type { WorkerPool } from '../../../src/simulation/workers/worker-pool.ts'
 import type { Scene } from '../../../src/engine/scene/scene.ts';
 import { carryOutBatch, countOf, seedsIn } from '../../../src/simulation/scenario/batch.ts';
 import { buildCounterexample } from '../../../src/simulation/scenario/failing/counterexample.ts';
-import type { Trial } from '../../../src/simulation/scenario/trial.ts';
+import type { ScenarioTrial } from '../../../src/simulation/scenario/trial.ts';
 import { replayRun } from '../../harness/sessions.ts';
 import { readStoredRun } from '../../../src/simulation/sessions/stored-run.ts';
 import { runDsim } from './support.ts';
@@ -44,7 +44,7 @@ interface Circumstances {
   /** The nodes run a program, which shows these fields with each seed, and no run fails. */
   readonly shown?: (seed: number) => readonly string[];
   /** Makes up the result of each run, as an alternative to `shown`. */
-  readonly trial?: (seed: number) => Partial<Trial>;
+  readonly trial?: (seed: number) => Partial<ScenarioTrial>;
 }
 
 /** Makes up the results of runs. */

@@ -12,7 +12,7 @@ import { recordGrade } from '../../../src/course/progress/progress.ts';
 import { coreIndex } from '../../course/pack/loaded.ts';
 import { createSession } from '../../harness/sessions.ts';
 import { coreOf } from '../../../src/course/pack/core.ts';
-import { activateExtension, type Context, type ExtensionParts } from '../../../src/hosts/vscode/activate.ts';
+import { activateExtension, type ActivationContext, type ExtensionParts } from '../../../src/hosts/vscode/activate.ts';
 import { commandId, commandTable, type CommandName } from '../../../src/hosts/vscode/commands.ts';
 import { linkWithBookmarks } from '../../../src/simulation/workers/run-link.ts';
 import { until } from '../../harness/until.ts';
@@ -90,7 +90,7 @@ describe('the assembled extension', () => {
       workspaceState: createMemento(),
       subscriptions,
     };
-    parts = activateExtension(fake.vscode, context as unknown as Context);
+    parts = activateExtension(fake.vscode, context as unknown as ActivationContext);
   }
   afterEach(() => {
     for (const subscription of subscriptions.splice(0)) subscription.dispose();

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { SECOND } from '../../../src/engine/sim/time.ts';
-import type { Clock, Launch, ProgramEvents } from '../../../src/programs/runtime/program.ts';
+import type { ProgramClock, Launch, ProgramEvents } from '../../../src/programs/runtime/program.ts';
 import { Instances } from '../../../src/programs/maelstrom/instances.ts';
-import { Layout } from '../../../src/programs/maelstrom/layout.ts';
+import { NodeLayout } from '../../../src/programs/maelstrom/layout.ts';
 import type { Body } from '../../../src/programs/maelstrom/protocol.ts';
 import { WORKLOADS } from '../../../src/programs/maelstrom/workloads/workloads.ts';
 import { ORDER } from './virtual.ts';
@@ -25,13 +25,13 @@ function programs() {
     };
   };
   const time = { now: 0 };
-  const clock: Clock = {
+  const clock: ProgramClock = {
     now: () => time.now,
     begin: () => (time.now = 0),
     rest: async () => {},
     wake: () => log.push('wake'),
   };
-  const instances = new Instances(order, new Layout(order), launch, clock);
+  const instances = new Instances(order, new NodeLayout(order), launch, clock);
   const print = (src: string, dest: string, body: Body) => events[src]!.printed(JSON.stringify({ src, dest, body }));
   const printed = () =>
     instances.printed.map(

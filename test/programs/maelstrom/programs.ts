@@ -1,7 +1,7 @@
 /** A program for each workload. It is right if all nodes share one state, and wrong if each has its own. */
 import type { Body } from '../../../src/programs/maelstrom/protocol.ts';
 import { answer as answerOfStore } from '../../../src/programs/maelstrom/services/store.ts';
-import type { WorkloadName } from '../../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
+import type { MaelstromWorkloadName } from '../../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
 import { replyTo, type Instance } from './virtual.ts';
 
 /** The state of a program, for any workload. */
@@ -17,7 +17,7 @@ export class State {
 type Micro = readonly [f: string, key: number, value: unknown];
 
 /** A whole program for each workload. */
-const PROGRAMS: Readonly<Record<WorkloadName, (state: State, request: Body) => Body>> = {
+const PROGRAMS: Readonly<Record<MaelstromWorkloadName, (state: State, request: Body) => Body>> = {
   echo: (state, { echo }) => {
     state.values.push(echo);
     return { echo: state.values.at(-1 - state.count) ?? null };
@@ -84,7 +84,7 @@ function transaction({ content }: State, { txn }: Body, unwritten: 0 | null): Bo
   };
 }
 
-export function programFor(workload: WorkloadName, state: State): Instance {
+export function programFor(workload: MaelstromWorkloadName, state: State): Instance {
   return (message, hands) => {
     const type = `${String(message.body['type'])}_ok`;
     const body = type === 'topology_ok' ? {} : PROGRAMS[workload](state, message.body);

@@ -1,10 +1,10 @@
 /** Programs that run in the test's own thread, in virtual time. */
 import type { Micros } from '../../../src/engine/sim/time.ts';
-import type { Order } from '../../../src/programs/maelstrom/order.ts';
-import type { Clock, Launch, ProgramEvents } from '../../../src/programs/runtime/program.ts';
+import type { RunOrder } from '../../../src/programs/maelstrom/order.ts';
+import type { ProgramClock, Launch, ProgramEvents } from '../../../src/programs/runtime/program.ts';
 import type { Body, Packet } from '../../../src/programs/maelstrom/protocol.ts';
-import { runProgram, type MaelstromResult, type RunOptions } from '../../../src/programs/maelstrom/run.ts';
-import type { WorkloadName } from '../../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
+import { runProgram, type MaelstromResult, type MaelstromRunOptions } from '../../../src/programs/maelstrom/run.ts';
+import type { MaelstromWorkloadName } from '../../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
 import { WORKLOADS } from '../../../src/programs/maelstrom/workloads/workloads.ts';
 
 /** The functions that a program can call while it handles a message. */
@@ -21,7 +21,7 @@ export type Instance = ((message: Packet, hands: Hands) => void) & { readonly an
 
 const THINKING: Micros = 100;
 
-export class VirtualClock implements Clock {
+export class VirtualClock implements ProgramClock {
   private time: Micros = 0;
   private due: { readonly at: Micros; readonly work: () => void }[] = [];
   private isAwake = false;
@@ -79,7 +79,7 @@ export function launchIn(clock: VirtualClock, start: (name: string) => Instance)
   };
 }
 
-export const ORDER: Omit<Order, 'workload'> = {
+export const ORDER: Omit<RunOrder, 'workload'> = {
   seed: 1,
   nodes: 3,
   clients: 3,
@@ -94,10 +94,10 @@ export const ORDER: Omit<Order, 'workload'> = {
 };
 
 export function play(
-  workload: WorkloadName,
+  workload: MaelstromWorkloadName,
   start: (name: string) => Instance,
-  changes: Partial<Order> = {},
-  options: RunOptions = {},
+  changes: Partial<RunOrder> = {},
+  options: MaelstromRunOptions = {},
 ): Promise<MaelstromResult> {
   const clock = new VirtualClock();
   const order = { ...ORDER, workload: WORKLOADS[workload], ...changes };

@@ -6,7 +6,7 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import { createPoolFor, withProgramFrom } from '../../../src/programs/own-code/worker-pool.ts';
 import { Programs } from '../../../src/programs/own-code/programs.ts';
-import { mergeBatchResults, type BatchResult, type Tally } from '../../../src/simulation/scenario/batch.ts';
+import { mergeBatchResults, type BatchResult, type BatchTally } from '../../../src/simulation/scenario/batch.ts';
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { Disk } from '../../transcripts/kit/disk.ts';
 
@@ -25,7 +25,7 @@ describe('scenarios of programs', () => {
   const programs = new Programs({ script: programChild(), answerSeconds: 0.5 });
   after(() => programs.dispose());
 
-  async function tally(text: string, runner = programs): Promise<Tally> {
+  async function tally(text: string, runner = programs): Promise<BatchTally> {
     const scene = withProgramFrom(FIXTURES, compileOrThrow(text));
     const pool = createPoolFor({ script: scenarioWorker(), scenes: [scene], size: 1 }, () => runner);
     const results: BatchResult[] = [];

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Turn } from '../../../src/engine/sim/recorded-process.ts';
+import type { ProcessReaction } from '../../../src/engine/sim/recorded-process.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import { Pacer, type Output } from '../../../src/programs/runtime/pacer.ts';
@@ -13,7 +13,7 @@ const NAMES = ['a', 'b'];
 async function play(prints: readonly (readonly [number, number, Packet])[], schedule: Schedule, endsAt = Infinity) {
   const clock = new VirtualClock();
   const seen: string[] = [];
-  const lives: Turn[][] = [];
+  const lives: ProcessReaction[][] = [];
   const states = [{ log: 'up' }];
   const nodes = NAMES.map((name) => ({
     name,

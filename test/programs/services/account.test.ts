@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Account } from '../../../src/programs/services/account.ts';
+import { RunAccount } from '../../../src/programs/services/account.ts';
 import { performScene } from '../../../src/programs/services/perform.ts';
 import { formatTime } from '../../../src/simulation/catalog/kit/format.ts';
 import { settingsOf } from '../../../src/simulation/catalog/user-systems/service/definition.ts';
@@ -55,7 +55,7 @@ describe('the account of a history', () => {
     const trace = { length: events.length, at: (id) => events[id], timeOf: () => 100, stepOf: (id) => id };
     const system = { nodes: [{ name: 'n0' }, { name: 'c1' }] };
     const observed = { evaded: [], idle, sampleOf: () => sample };
-    return new Account({ trace, steps: 1, schedule, at: () => ({ system }) }, settingsOf({ nodes: 1 }), observed);
+    return new RunAccount({ trace, steps: 1, schedule, at: () => ({ system }) }, settingsOf({ nodes: 1 }), observed);
   }
   const failing = (error: string, type = 'fail') => ({ type, error });
 

@@ -4,16 +4,16 @@ import { text } from 'node:stream/consumers';
 import type { HttpClient } from '../../../src/engine/scene/scene.ts';
 import { HttpCaller, type HttpPlan } from '../../../src/programs/services/http-caller.ts';
 import { listen } from '../../../src/programs/services/ports.ts';
-import { describeAnswer, type Access } from '../../../src/simulation/catalog/user-systems/service/operations.ts';
+import { describeAnswer, type KeyAccess } from '../../../src/simulation/catalog/user-systems/service/operations.ts';
 import { fakeMachines } from './fake-machine.ts';
 
 const PLAIN: HttpClient = { read: { method: 'GET', path: '/{key}' }, write: { method: 'PUT', path: '/{key}/{value}' } };
-const READ: Access = { type: 'read', key: 'k1' };
-const WRITE: Access = { type: 'write', key: 'k1', value: 7 };
+const READ: KeyAccess = { type: 'read', key: 'k1' };
+const WRITE: KeyAccess = { type: 'write', key: 'k1', value: 7 };
 
 type Listener = (...event: [...Parameters<RequestListener>, HttpCaller]) => unknown;
 
-async function ask(access: Access, handle: Listener, plan: Partial<HttpPlan> = {}): Promise<string> {
+async function ask(access: KeyAccess, handle: Listener, plan: Partial<HttpPlan> = {}): Promise<string> {
   const server = createServer((request, response) => handle(request, response, caller));
   const port = await listen(server);
   const portFor = (other: number) => (other === port ? port : undefined);
@@ -22,7 +22,7 @@ async function ask(access: Access, handle: Listener, plan: Partial<HttpPlan> = {
   return `${answer.type} ${describeAnswer(answer)}`;
 }
 
-function answerTo(access: Access, status: number, body: string, client = PLAIN): Promise<string> {
+function answerTo(access: KeyAccess, status: number, body: string, client = PLAIN): Promise<string> {
   return ask(access, (_, response) => (status === 0 ? response.destroy() : response.writeHead(status).end(body)), {
     client,
   });

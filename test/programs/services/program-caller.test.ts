@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { ProgramCaller } from '../../../src/programs/services/program-caller.ts';
-import type { Request } from '../../../src/simulation/catalog/user-systems/service/operations.ts';
+import type { ServiceRequest } from '../../../src/simulation/catalog/user-systems/service/operations.ts';
 import { fakeMachines, settled } from './fake-machine.ts';
 import { onUnix, SHELL } from './running.ts';
 
 /** The key of each request is a command, which the program executes. */
 const OBEDIENT = { ...SHELL, text: `sh -c 'while read type key; do eval "$key"; done'` };
-const read = (key: string): Request => ({ type: 'read', key });
-const write = (command: string): Request => ({ type: 'write', key: `${command} #`, value: 1 });
+const read = (key: string): ServiceRequest => ({ type: 'read', key });
+const write = (command: string): ServiceRequest => ({ type: 'write', key: `${command} #`, value: 1 });
 const NO_ANSWER = { type: 'unknown', error: 'no answer' };
 
 onUnix('a client program', () => {
@@ -16,7 +16,7 @@ onUnix('a client program', () => {
   beforeEach(() => void (caller = new ProgramCaller('c1', OBEDIENT)));
   afterEach(() => caller.end());
 
-  async function answersTo(...requests: readonly Request[]): Promise<readonly unknown[]> {
+  async function answersTo(...requests: readonly ServiceRequest[]): Promise<readonly unknown[]> {
     const answers: unknown[] = [];
     for (const request of requests) answers.push(await caller.call(request).catch(({ message }: Error) => message));
     return answers;
@@ -66,7 +66,7 @@ describe('the lines of a client program', () => {
 
   it('have a value for each read of a transaction, and no more', async () => {
     const [machine, caller] = [begin(), new ProgramCaller('c1', SHELL)];
-    const transaction: Request = { type: 'transaction', accesses: [read('a'), read('b'), write('a')] };
+    const transaction: ServiceRequest = { type: 'transaction', accesses: [read('a'), read('b'), write('a')] };
     machine.onLine = () => 'ok 1 null';
     assert.deepEqual(await caller.call(transaction), { type: 'ok', values: [1, null] });
     await assert.rejects(caller.call(read('a')), /with “ok 1 null”\. Answer “ok VALUE” /);

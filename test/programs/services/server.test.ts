@@ -7,7 +7,7 @@ import path from 'node:path';
 import { mock } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { listen } from '../../../src/programs/services/ports.ts';
-import { Server } from '../../../src/programs/services/server.ts';
+import { ServerProcess } from '../../../src/programs/services/server.ts';
 import { ProcessGroup } from '../../../src/shared/os/process-group.ts';
 import { until } from '../../harness/until.ts';
 import { untilDescendants, untilGone } from '../../shared/os/processes.ts';
@@ -15,10 +15,16 @@ import { fakeMachines, settled } from './fake-machine.ts';
 import { onUnix, SHELL, skipAnHour } from './running.ts';
 
 onUnix('the process of a node', () => {
-  let [server, disk, ports, errors] = [undefined! as Server, '', [] as number[], [] as string[]];
+  let [server, disk, ports, errors] = [undefined! as ServerProcess, '', [] as number[], [] as string[]];
   beforeEach(() => {
     [disk, ports, errors] = [mkdtempSync(path.join(tmpdir(), 'disk-')), [], []];
-    server = new Server({ name: 'n0', command: SHELL, ports, disk, failed: ({ message }) => errors.push(message) });
+    server = new ServerProcess({
+      name: 'n0',
+      command: SHELL,
+      ports,
+      disk,
+      failed: ({ message }) => errors.push(message),
+    });
   });
   afterEach(async () => {
     await server.stop();
@@ -147,7 +153,7 @@ describe('the log of a node', () => {
   async function begin() {
     const [machine, news, errors] = [beginMachine(), [], []];
     machine.replace(fs, { mkdir: async () => undefined });
-    const server = new Server({
+    const server = new ServerProcess({
       name: 'n0',
       command: SHELL,
       ports: [],
@@ -206,7 +212,7 @@ describe('the steps in the life of a node', () => {
     machine.onSleep = () => assert.ok((now += 1_000) < 10_000, 'it never stops waiting');
     machine.onLine = (line) => void did.push(line);
     const failed = ({ message }: Error) => errors.push(message);
-    const server = new Server({ name: 'n0', command: SHELL, ports: [7000, 7001], disk: 'disk', failed });
+    const server = new ServerProcess({ name: 'n0', command: SHELL, ports: [7000, 7001], disk: 'disk', failed });
     return { machine, server, did, errors, time: () => now };
   }
 

@@ -2,13 +2,13 @@
 import { MILLISECOND } from '../../../src/engine/sim/time.ts';
 import { ProgramError } from '../../../src/programs/runtime/program.ts';
 import { serverOf } from '../../../src/programs/services/client-process.ts';
-import type { Service } from '../../../src/programs/services/cluster.ts';
+import type { ServiceCluster } from '../../../src/programs/services/cluster.ts';
 import type { CreateService } from '../../../src/programs/services/service-run.ts';
 import {
   accessesOf,
   lineOf,
-  type Answer,
-  type Request,
+  type ServiceAnswer,
+  type ServiceRequest,
 } from '../../../src/simulation/catalog/user-systems/service/operations.ts';
 import type { VirtualClock } from '../maelstrom/virtual.ts';
 
@@ -32,7 +32,7 @@ export function storeIn(clock: VirtualClock, flaw: string, note: (line: string) 
         if (to === node) copy.set(key, value);
         else if (flaw === 'copies' && !isCut()) clock.later(send(10) * MILLISECOND, () => copy.set(key, value));
       });
-    const handle = (node: number, request: Request, answer: (answer: Answer) => void): void => {
+    const handle = (node: number, request: ServiceRequest, answer: (answer: ServiceAnswer) => void): void => {
       if (flaw === 'refuses' && links.between(undefined, node).there.isCut())
         return answer({ type: 'fail', error: `${names[node]} has no quorum` });
       const accesses = accessesOf(request);
@@ -47,7 +47,7 @@ export function storeIn(clock: VirtualClock, flaw: string, note: (line: string) 
         answer({ type: 'ok', values });
       });
     };
-    const service: Service = {
+    const service: ServiceCluster = {
       error: undefined,
       servers: names.map((name) => {
         const noting = (what: string) => async () => note(`${name} ${what}`);

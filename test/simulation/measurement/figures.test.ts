@@ -2,20 +2,20 @@ import assert from 'node:assert/strict';
 import { formatMargin, pointsOf, viewPublished } from '../../../src/simulation/measurement/exploration/figures.ts';
 import type { Measurement } from '../../../src/simulation/measurement/exploration/measurement.ts';
 import { checkedAgainst } from '../../../src/simulation/measurement/published/checked-against.ts';
-import type { Claim } from '../../../src/simulation/measurement/published/claim.ts';
+import type { PublishedClaim } from '../../../src/simulation/measurement/published/claim.ts';
 import type { Margin } from '../../../src/simulation/measurement/published/distribution.ts';
 import { storedResults } from '../../../src/simulation/measurement/published/stored.ts';
 
-const EXACT: Claim = { kind: 'absolute', value: 100, tolerance: 0, stated: true };
-const RANGE: Claim = { kind: 'range', minimum: 100, maximum: 110, stated: true };
+const EXACT: PublishedClaim = { kind: 'absolute', value: 100, tolerance: 0, stated: true };
+const RANGE: PublishedClaim = { kind: 'range', minimum: 100, maximum: 110, stated: true };
 const WORDS = { title: 'Dives', setting: 'A lake.', remark: 'Cold.' };
-function tableOf(claim: Claim, unit: 'ms' | 'share' = 'ms') {
+function tableOf(claim: PublishedClaim, unit: 'ms' | 'share' = 'ms') {
   const rows = [{ id: '', what: 'Median', unit, claim, reproduction: '', quantity: 'p50', measured: 1, within: true }];
   return { ...WORDS, section: '1', model: 'lake', source: 'Diver', place: 'table 2', year: 2001, rows };
 }
 
 describe('a published figure', () => {
-  const viewed = (claim: Claim, p50: Margin) =>
+  const viewed = (claim: PublishedClaim, p50: Margin) =>
     viewPublished(tableOf(claim), { quantities: { p50: 50 }, margins: { p50 } } as unknown as Measurement);
 
   it('names its source, and the day of the latest measurement', () => {
@@ -27,7 +27,8 @@ describe('a published figure', () => {
   });
 
   it('may be missed by chance only if the margin reaches it', () => {
-    const byChance = (claim: Claim, ...margin: Margin) => viewed(claim, margin).rows[0]!.deviation.includes('chance');
+    const byChance = (claim: PublishedClaim, ...margin: Margin) =>
+      viewed(claim, margin).rows[0]!.deviation.includes('chance');
     for (const claim of [EXACT, RANGE]) {
       assert.ok(byChance(claim, 40, 100) && byChance(claim, 100, 120) && byChance(claim, null, null));
       assert.ok(!byChance(claim, null, 99) && !byChance(claim, 111, null));

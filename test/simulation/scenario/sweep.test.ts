@@ -12,7 +12,7 @@ import {
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { print } from '../../../src/simulation/scenario/print/print.ts';
 import { expandSweeps, resultOf, sweepSubjectOf } from '../../../src/simulation/scenario/sweep.ts';
-import { carryOut, type Trial } from '../../../src/simulation/scenario/trial.ts';
+import { carryOut, type ScenarioTrial } from '../../../src/simulation/scenario/trial.ts';
 import { listCombinations, valuesBetween } from '../../../src/simulation/scenario/variation.ts';
 import { runTrial } from '../../harness/trial.ts';
 
@@ -83,7 +83,7 @@ describe('a sweep', () => {
   it('reports the number of runs at each point, the failures, and the measurements', () => {
     const failures = [{ step: 1, time: 1, kind: 'claim', what: 'so', why: 'because', claim: 0 }] as const;
     const doubts = [{ step: 1, time: 1, what: 'so', claim: 0 }];
-    const trial = (seed: number, value: number | null, more: Partial<Trial> = {}): Trial => ({
+    const trial = (seed: number, value: number | null, more: Partial<ScenarioTrial> = {}): ScenarioTrial => ({
       seed,
       failures: [],
       doubts: [],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { ComparisonView } from '../../../src/shared/contract/simulation/simulation.ts';
+import { BranchComparisonView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { createSession, restoreSession, type Session } from '../../harness/sessions.ts';
 
 /** The first run has 200 steps; the branch begins after step 120 with a crash of n1. */
@@ -15,7 +15,7 @@ async function withBranch(): Promise<{ session: Session; time: number }> {
 describe('comparing branches', () => {
   it('shows where they diverge, and what comes next in each', async () => {
     const { session, time } = await withBranch();
-    const comparison = v.parse(v.strictObject(ComparisonView.entries), await session.compare(0));
+    const comparison = v.parse(v.strictObject(BranchComparisonView.entries), await session.compare(0));
     const moment = `${(time / 1e6).toFixed(3)} s`;
     const { branch, commonSteps, here, there, text } = comparison;
     assert.deepEqual(

@@ -12,7 +12,7 @@ import type { DesignState } from '../../../src/shared/contract/design/design.ts'
 import type { MockListState } from '../../../src/shared/contract/interview/mock-list.ts';
 import type { HostMessage } from '../../../src/shared/contract/messaging/protocol.ts';
 import type { SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
-import { activateExtension, type Context, type ExtensionParts } from '../../../src/hosts/vscode/activate.ts';
+import { activateExtension, type ActivationContext, type ExtensionParts } from '../../../src/hosts/vscode/activate.ts';
 import { commandId, type CommandName } from '../../../src/hosts/vscode/commands.ts';
 import type { CourseNode } from '../../../src/hosts/vscode/tree/nodes.ts';
 import { CORE } from '../../course/pack/loaded.ts';
@@ -73,7 +73,7 @@ export class Editor {
   readonly disk = new Disk();
   readonly window = new Window(this.disk);
   parts: ExtensionParts;
-  private readonly context: Context;
+  private readonly context: ActivationContext;
   private now = BEGIN;
   /** The tree's facts are cached, because VS Code asks for the tree only when it is told of a change. */
   private tree: Promise<readonly Fact[]> | undefined;

@@ -3,11 +3,11 @@ import { mock } from 'node:test';
 import { openSandbox } from '../../../src/course/grader/child/sandbox.ts';
 import { runJob } from '../../../src/course/grader/job/run.ts';
 import type { Sandbox } from '../../../src/course/grader/job/sandbox.ts';
-import { prepareJob, type Preparation } from '../../../src/course/grader/prepare.ts';
+import { prepareJob, type PrepareOptions } from '../../../src/course/grader/prepare.ts';
 import { TimeUp } from '../../../src/course/grader/realm/time-up.ts';
 import type { GradeEvent, GradeRequest } from '../../../src/course/grader/verdict.ts';
 
-export interface Machine extends Pick<Preparation, 'debug'> {
+export interface Machine extends Pick<PrepareOptions, 'debug'> {
   /** The milliseconds that each stretch of work takes. With null, the time runs out. */
   readonly takes?: (number | null)[];
   /** The result of building a program. The program is never started. */
@@ -20,7 +20,7 @@ export async function onMachine(asked: GradeRequest, { takes = [], built, debug 
     void log.push(words.map((word) => (typeof word === 'string' ? word : JSON.stringify(word))).join(' '));
   const build = async (...order: unknown[]) => say('builds', ...order) ?? built;
   const programBuilder = built && { build, release: async (command: unknown) => say('releases', command) };
-  const prepared = await prepareJob(asked, { onSlowMachine: 'wait', debug, programBuilder } as Preparation);
+  const prepared = await prepareJob(asked, { onSlowMachine: 'wait', debug, programBuilder } as PrepareOptions);
   if ('outcome' in prepared || prepared.job.program)
     return [...log, JSON.stringify('job' in prepared ? { ...prepared.job, tests: undefined } : prepared.outcome)];
   let now = 1_000;

@@ -1,13 +1,13 @@
 /** Histories of Maelstrom's workloads, and the verdicts on them. */
 import { parse } from 'yaml';
 import { failureOf, judge } from '../../../src/programs/maelstrom/judging.ts';
-import { Layout } from '../../../src/programs/maelstrom/layout.ts';
-import type { Operation } from '../../../src/programs/maelstrom/operation.ts';
-import type { Order } from '../../../src/programs/maelstrom/order.ts';
+import { NodeLayout } from '../../../src/programs/maelstrom/layout.ts';
+import type { MaelstromOperation } from '../../../src/programs/maelstrom/operation.ts';
+import type { RunOrder } from '../../../src/programs/maelstrom/order.ts';
 import { isDefinite, type Body } from '../../../src/programs/maelstrom/protocol.ts';
 import { computeStatistics } from '../../../src/programs/maelstrom/statistics.ts';
 import { WORKLOADS } from '../../../src/programs/maelstrom/workloads/workloads.ts';
-import type { WorkloadName } from '../../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
+import type { MaelstromWorkloadName } from '../../../src/simulation/catalog/user-systems/maelstrom/choices.ts';
 import { ORDER } from '../../programs/maelstrom/virtual.ts';
 
 /**
@@ -16,7 +16,7 @@ import { ORDER } from '../../programs/maelstrom/virtual.ts';
  */
 const OPERATION = /^(last |slow )?n(\d) (\w+)(.*) → (.*)$/;
 
-function operationIn(line: string, index: number): Operation {
+function operationIn(line: string, index: number): MaelstromOperation {
   const [, kind, node, type, fields, answer] = OPERATION.exec(line)!;
   const given = parse(`{${answer === 'ok' ? '' : answer}}`) as Body;
   const isError = 'code' in given;
@@ -38,9 +38,9 @@ function operationIn(line: string, index: number): Operation {
 export function* verdictOn(input: string): Iterable<string> {
   const [heading, ...lines] = input.split('\n');
   const [name, ...words] = heading!.split(' ');
-  const changes = parse(`{${words.join(' ')}}`) as Partial<Order>;
-  const order = { ...ORDER, workload: WORKLOADS[name as WorkloadName], ...changes };
-  const [layout, operations] = [new Layout(order), lines.map(operationIn)];
+  const changes = parse(`{${words.join(' ')}}`) as Partial<RunOrder>;
+  const order = { ...ORDER, workload: WORKLOADS[name as MaelstromWorkloadName], ...changes };
+  const [layout, operations] = [new NodeLayout(order), lines.map(operationIn)];
   const judgment = judge(order, layout, operations);
   const { verdict, message, operations: blamed, numbers = [], lost } = judgment;
   yield `${verdict}: ${message} [${blamed.map((operation) => operations.indexOf(operation) + 1).join(' ')}]`;

@@ -1,17 +1,17 @@
 /** Runs as the diagram gets them, and small made-up ones. */
 import type { SpaceTimePage } from '../../../src/shared/contract/simulation/space-time.ts';
 import { spaceTimePage } from '../../../src/simulation/sessions/space-time.ts';
-import { History } from '../../../webviews/simulation/space-time/history.ts';
+import { DiagramHistory } from '../../../webviews/simulation/space-time/history.ts';
 import { faultyRun, type FaultyRun } from '../../simulation/catalog/faulty-run.ts';
 
 export interface KnownHistory extends FaultyRun {
-  readonly history: History;
+  readonly history: DiagramHistory;
 }
 
 export function faultyHistory(type: string, seed: number, events: number, size = 333): KnownHistory {
   const faulty = faultyRun(type, seed, events);
   const { definition, system, run } = faulty;
-  const history = new History(system.nodes.length);
+  const history = new DiagramHistory(system.nodes.length);
   while (history.columns.length < run.trace.length)
     history.append({ branch: 0, ...spaceTimePage(definition, system, run, history.columns.length, size) });
   return { ...faulty, history };
@@ -49,8 +49,8 @@ export function pageOf(text: string, changes: Partial<SpaceTimePage> = {}): Spac
   };
 }
 
-export function historyOf(nodes: number, events: string, changes: Partial<SpaceTimePage> = {}): History {
-  const history = new History(nodes);
+export function historyOf(nodes: number, events: string, changes: Partial<SpaceTimePage> = {}): DiagramHistory {
+  const history = new DiagramHistory(nodes);
   history.append(pageOf(events, changes));
   return history;
 }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { NONE } from '../../../webviews/simulation/space-time/columns.ts';
-import { History } from '../../../webviews/simulation/space-time/history.ts';
+import { DiagramHistory } from '../../../webviews/simulation/space-time/history.ts';
 import { findDestination } from '../../../webviews/simulation/space-time/navigation.ts';
 import { spansBetween } from '../../../webviews/simulation/space-time/spans.ts';
 import { faultyHistory, historyOf, pageOf } from './histories.ts';
@@ -13,7 +13,7 @@ const MESSAGES = `0 start 0; 0 start 1; 10 timer 0 tick; 10 send 0 ^2 >1 @20 pin
 const [START_0, START_1, TICK, PING, COPY, PING_ARRIVES, PONG, PONG_IS_LOST, PARTITION, COPY_ARRIVES] =
   Array(10).keys();
 
-function inFlight({ flights }: History, from: number, to = from): number[] {
+function inFlight({ flights }: DiagramHistory, from: number, to = from): number[] {
   const found = [];
   flights.between(from, to, (send) => found.push(send) > 0);
   return found;
@@ -155,7 +155,7 @@ describe('the history of a run in the panel', () => {
 
     it('begins at the first event, if there is one', () => {
       assert.equal(move('next', NONE), START_0);
-      assert.equal(findDestination(new History(2).columns, NONE, 'next'), null);
+      assert.equal(findDestination(new DiagramHistory(2).columns, NONE, 'next'), null);
     });
 
     it('goes through all events in order, and stops at the ends', () => {

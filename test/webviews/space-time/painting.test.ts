@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { signal } from '@preact/signals';
 import { eventAt } from '../../../webviews/simulation/space-time/hits.ts';
-import type { History } from '../../../webviews/simulation/space-time/history.ts';
+import type { DiagramHistory } from '../../../webviews/simulation/space-time/history.ts';
 import { markCodeOf, MARKS } from '../../../webviews/simulation/space-time/marks.ts';
 import { paint } from '../../../webviews/simulation/space-time/painter.ts';
 import { INKS, type Palette } from '../../../webviews/simulation/space-time/pen.ts';
 import { renderSvg } from '../../../webviews/simulation/space-time/picture.ts';
 import { placeMarks } from '../../../webviews/simulation/space-time/placing.ts';
-import { OF_SCREEN, type Scene } from '../../../webviews/simulation/space-time/scene.ts';
+import { OF_SCREEN, type DiagramScene } from '../../../webviews/simulation/space-time/scene.ts';
 import { SvgPen } from '../../../webviews/simulation/space-time/svg-pen.ts';
 import { acrossOf, alongOf, fitToRun, type Viewport } from '../../../webviews/simulation/space-time/viewport.ts';
-import { Marks } from '../../../webviews/simulation/space-time/vocabulary.ts';
+import { MessageMarks } from '../../../webviews/simulation/space-time/vocabulary.ts';
 import { faultyHistory, historyOf } from './histories.ts';
 
 const PALETTE = { ...Object.fromEntries(INKS.map((ink) => [ink, ink])), font: 'sans-serif' } as Palette;
@@ -27,8 +27,8 @@ const VIEW: Viewport = fitToRun(
   400_000,
 );
 
-function sceneOf(history: History, change: Partial<Scene> = {}): Scene {
-  const marks = new Marks(() => ({ pong: 'ping' }), signal([]));
+function sceneOf(history: DiagramHistory, change: Partial<DiagramScene> = {}): DiagramScene {
+  const marks = new MessageMarks(() => ({ pong: 'ping' }), signal([]));
   return {
     history,
     view: VIEW,
@@ -48,7 +48,7 @@ function sceneOf(history: History, change: Partial<Scene> = {}): Scene {
   };
 }
 
-const svg = (scene: Scene): string => renderSvg(scene, PALETTE, 'A & B');
+const svg = (scene: DiagramScene): string => renderSvg(scene, PALETTE, 'A & B');
 
 describe('the painting of a space-time diagram', () => {
   const history = historyOf(2, EVENTS);

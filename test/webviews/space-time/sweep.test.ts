@@ -8,7 +8,7 @@ import { paint } from '../../../webviews/simulation/space-time/painter.ts';
 import { INKS } from '../../../webviews/simulation/space-time/pen.ts';
 import { SvgPen } from '../../../webviews/simulation/space-time/svg-pen.ts';
 import { fitToSpan } from '../../../webviews/simulation/space-time/viewport.ts';
-import { Marks } from '../../../webviews/simulation/space-time/vocabulary.ts';
+import { MessageMarks } from '../../../webviews/simulation/space-time/vocabulary.ts';
 import { historyOf } from './histories.ts';
 
 const many = (length, make) => Array.from({ length }, (_, index) => make(index));
@@ -61,7 +61,7 @@ function randomDiagram(random) {
     { ...size, start: 0, scale: 1, orientation: oneOf(random, ['down', 'right']) },
     { from, to: from + 50_000 * 2 ** random.integer(7) },
   );
-  const marks = new Marks(() => ({ answer: 'ask' }), signal([]));
+  const marks = new MessageMarks(() => ({ answer: 'ask' }), signal([]));
   const pen = new SvgPen({ ...Object.fromEntries(INKS.map((ink) => [ink, ink])), font: 'serif' });
   const labels = [];
   const letterWidth = 5.5 + random.integer(25) / 10;

@@ -9,8 +9,8 @@ import type {
   MethodName,
   PanelContract,
   Params,
-  Result,
-  State,
+  MethodResult,
+  PanelState,
 } from '../../../src/shared/contract/messaging/protocol.ts';
 import { expectText } from '../../harness/expected.ts';
 import type { PanelOptions, PanelPage } from '../panel-page.ts';
@@ -23,13 +23,16 @@ import { centerOf, findControl, drawnFor, markupOf, outline, prepare, type Shown
 export type Step<C extends PanelContract> = string | readonly [actions: string, answer: Changes<C> | Error];
 
 /** Changes to a panel's state. A member that is undefined is removed. */
-type Changes<C extends PanelContract> = { readonly [Name in keyof State<C>]?: State<C>[Name] | undefined };
+type Changes<C extends PanelContract> = { readonly [Name in keyof PanelState<C>]?: PanelState<C>[Name] | undefined };
 
 export interface Script<C extends PanelContract> extends Omit<PanelOptions<C>, 'model'>, Shown {
-  readonly state: State<C>;
+  readonly state: PanelState<C>;
   /** The result of each method. Methods that are missing here answer with the state or with null. */
   readonly results?: {
-    readonly [M in MethodName<C>]?: (params: Params<C, M>, state: State<C>) => Result<C, M> | Promise<Result<C, M>>;
+    readonly [M in MethodName<C>]?: (
+      params: Params<C, M>,
+      state: PanelState<C>,
+    ) => MethodResult<C, M> | Promise<MethodResult<C, M>>;
   };
   /** Whether another transcript has the first page. */
   readonly beginsAsUsual?: boolean;
@@ -51,7 +54,7 @@ export class Visit<C extends PanelContract> {
   private readonly open: Open;
   private readonly script: Script<C>;
   private panel!: PanelPage;
-  private state: State<C>;
+  private state: PanelState<C>;
   private answer: Changes<C> | Error | undefined;
   private readonly requests: string[] = [];
   private lastOutline: readonly string[] = [];
@@ -109,7 +112,7 @@ export class Visit<C extends PanelContract> {
     this.answer = undefined;
     if (answer instanceof Error) throw answer;
     const members = Object.entries({ ...(this.state as object), ...answer });
-    this.state = Object.fromEntries(members.filter(([, value]) => value !== undefined)) as State<C>;
+    this.state = Object.fromEntries(members.filter(([, value]) => value !== undefined)) as PanelState<C>;
   }
 
   private async act(action: string): Promise<void> {

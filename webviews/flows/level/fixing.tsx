@@ -1,6 +1,6 @@
 /** The second half of a level: change the code until no order breaks it. */
 import { useState } from 'preact/hooks';
-import type { DrawingView, Edit } from '../../../src/shared/contract/design/design.ts';
+import type { DrawingView, DesignEdit } from '../../../src/shared/contract/design/design.ts';
 import type { FlowView } from '../../../src/shared/contract/flow/editor.ts';
 import type { FlowReport } from '../../../src/shared/contract/flow/report.ts';
 import { Button } from '../../kit/controls/button.tsx';
@@ -20,7 +20,7 @@ interface FixingProps {
   readonly isOutdated: boolean;
   readonly hint: string | undefined;
   /** Applies an edit. It is missing once the answer is handed in. */
-  readonly apply: ((edit: Edit) => Promise<DrawingView>) | undefined;
+  readonly apply: ((edit: DesignEdit) => Promise<DrawingView>) | undefined;
   readonly onCheck: () => Promise<void>;
   readonly onGiveUp: () => Promise<void>;
 }

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { TrialView } from '../../../src/shared/contract/interview/challenge-step.ts';
-import type { DrawingView, Edit } from '../../../src/shared/contract/design/design.ts';
+import type { DrawingView, DesignEdit } from '../../../src/shared/contract/design/design.ts';
 import { passes, tellCombination, type FlowReport } from '../../../src/shared/contract/flow/report.ts';
 import { FlowWorkbench } from '../../flows/workbench.tsx';
 import { FollowUps, NextMove } from './ask.tsx';
@@ -14,7 +14,7 @@ export function Race(props: ChallengeProps & { readonly trial: TrialView }) {
   const { panel, design, trial } = props;
   const { result } = trial;
   const drawing = useSignal<DrawingView | null>(null);
-  const apply = async (edit: Edit): Promise<DrawingView> => {
+  const apply = async (edit: DesignEdit): Promise<DrawingView> => {
     const drawn = await panel.request('draw', { text: design.value, edit });
     [drawing.value, design.value] = [drawn, drawn.text];
     return drawn;

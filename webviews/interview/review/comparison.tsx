@@ -1,6 +1,11 @@
 /** The candidate's notes beside the solution's design, API and tables, with the points that they may mark as missed. */
 import { useState } from 'preact/hooks';
-import type { ComparedPart, ComparedRow, Comparison, Mark } from '../../../src/shared/contract/interview/comparison.ts';
+import type {
+  ComparedPart,
+  ComparedRow,
+  Comparison,
+  PointMark,
+} from '../../../src/shared/contract/interview/comparison.ts';
 import type { Report } from '../../../src/shared/contract/interview/report.ts';
 import { Tabs } from '../../kit/controls/tabs.tsx';
 import { answeringPart } from '../../questions/answering.ts';
@@ -10,7 +15,7 @@ import type { PanelProps } from './exercise-link.tsx';
 
 const TABS: Readonly<Record<ComparedPart, string>> = { design: 'Design', api: 'API', 'data-model': 'Data model' };
 
-const LABELS: Readonly<Record<Mark, string>> = {
+const LABELS: Readonly<Record<PointMark, string>> = {
   does: 'Mine does this',
   differs: 'Mine differs',
   missed: 'I missed this',

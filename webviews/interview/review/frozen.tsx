@@ -1,9 +1,9 @@
 /** The verdict with which an earlier version ended an interview, as it was stored. */
-import type { Decision } from '../../../src/shared/contract/course/questions.ts';
+import type { StoredVerdict } from '../../../src/shared/contract/course/questions.ts';
 import { Evidence } from './evidence.tsx';
 import { ExerciseLink, type PanelProps } from './exercise-link.tsx';
 
-export function FrozenVerdict({ panel, decision }: PanelProps & { readonly decision: Decision }) {
+export function FrozenVerdict({ panel, decision }: PanelProps & { readonly decision: StoredVerdict }) {
   return (
     <>
       <p class="muted">

@@ -1,9 +1,9 @@
 /** The tests of a design, each with its outcome, what happened, and its run. */
-import type { Outcome, Report, ReportedTest } from '../../../src/shared/contract/interview/report.ts';
+import type { InterviewOutcome, Report, ReportedTest } from '../../../src/shared/contract/interview/report.ts';
 import type { PanelProps } from './exercise-link.tsx';
 import { useReplay } from './replay.tsx';
 
-const SIGNS: Readonly<Record<Outcome, string>> = {
+const SIGNS: Readonly<Record<InterviewOutcome, string>> = {
   'still breaks': '✗',
   'broke, then held': '◐',
   held: '✓',

@@ -12,8 +12,8 @@ import {
   type MethodName,
   type PanelContract,
   type Params,
-  type Result,
-  type State,
+  type MethodResult,
+  type PanelState,
   type WebviewMessage,
 } from '../../../src/shared/contract/messaging/protocol.ts';
 import type { UnconfirmedInput } from './unconfirmed.ts';
@@ -56,7 +56,7 @@ export interface Bridge<C extends PanelContract> {
    * The panel's state. It is null until the first state arrives, either embedded in the page or as an answer to
    * `ready`. A response that is a whole state replaces it as well.
    */
-  readonly state: ReadonlySignal<State<C> | null>;
+  readonly state: ReadonlySignal<PanelState<C> | null>;
   /** A problem with the connection itself, as a message for the user; null if there is none. */
   readonly fault: ReadonlySignal<string | null>;
   /** How many requests without a timeout have been waiting for long. */
@@ -69,7 +69,11 @@ export interface Bridge<C extends PanelContract> {
   /** Stores plain data for later pages, because a hidden panel loses its page. */
   remember(look: unknown): void;
   /** @throws RequestError if the extension refuses, doesn't answer in time, or sends an invalid answer */
-  request<M extends MethodName<C>>(method: M, params: Params<C, M>, options?: RequestOptions): Promise<Result<C, M>>;
+  request<M extends MethodName<C>>(
+    method: M,
+    params: Params<C, M>,
+    options?: RequestOptions,
+  ): Promise<MethodResult<C, M>>;
 }
 
 /** A failed request. The message is for the user. */
@@ -102,7 +106,7 @@ interface Pending {
 }
 
 class Connection<C extends PanelContract> implements Bridge<C> {
-  readonly state: Signal<State<C> | null> = signal(null);
+  readonly state: Signal<PanelState<C> | null> = signal(null);
   readonly fault: Signal<string | null> = signal(null);
   readonly overdue: Signal<number> = signal(0);
   readonly unconfirmed: UnconfirmedInput = {
@@ -170,14 +174,14 @@ class Connection<C extends PanelContract> implements Bridge<C> {
     method: M,
     params: Params<C, M>,
     options: RequestOptions = {},
-  ): Promise<Result<C, M>> {
+  ): Promise<MethodResult<C, M>> {
     const schema = this.contract.methods[method]?.result;
     if (schema === undefined) throw new TypeError(`The contract has no method "${method}".`);
     const { signal: aborted, timeout } = options;
     if (aborted?.aborted) return Promise.reject(cancellation(aborted));
     this.lastId += 1;
     const id = this.lastId;
-    return new Promise<Result<C, M>>((resolve, reject) => {
+    return new Promise<MethodResult<C, M>>((resolve, reject) => {
       const giveUp = (reason: Error): void => {
         this.api.postMessage({ kind: 'cancel', id });
         this.pending.get(id)?.reject(reason);
@@ -274,7 +278,7 @@ class Connection<C extends PanelContract> implements Bridge<C> {
       pending.reject(new RequestError(`The extension's answer can't be shown: ${describeIssue(parsed.issues)}`));
       return false;
     }
-    if (revision !== undefined) this.show(shareUnchanged(this.state.value, parsed.output as State<C>), revision);
+    if (revision !== undefined) this.show(shareUnchanged(this.state.value, parsed.output as PanelState<C>), revision);
     pending.resolve(parsed.output);
     return true;
   }
@@ -282,13 +286,13 @@ class Connection<C extends PanelContract> implements Bridge<C> {
   private takeChange({ id, revision, change }: Message<'change'>): boolean {
     const pending = this.pending.get(id);
     if (pending === undefined) return false;
-    const state = applyChange(this.state.value, change) as State<C>;
+    const state = applyChange(this.state.value, change) as PanelState<C>;
     this.show(state, revision);
     pending.resolve(state);
     return true;
   }
 
-  private show(state: State<C>, revision: number): void {
+  private show(state: PanelState<C>, revision: number): void {
     this.revision = revision;
     this.state.value = state;
   }

@@ -6,8 +6,8 @@ import type {
   MethodName,
   PanelContract,
   Params,
-  Result,
-  State,
+  MethodResult,
+  PanelState,
 } from '../../../src/shared/contract/messaging/protocol.ts';
 import { ErrorBanner } from './banner.tsx';
 import { connect, type Bridge, type RequestOptions } from './bridge.ts';
@@ -19,7 +19,7 @@ import { ignoreComposingKeys } from '../accessibility/composition.ts';
 /** The interface for the view of a connected panel. */
 export interface Panel<C extends PanelContract> {
   /** The latest complete state from the extension. */
-  readonly state: ReadonlySignal<State<C>>;
+  readonly state: ReadonlySignal<PanelState<C>>;
   /** The reason why the last request failed. Shown above the view until it is dismissed or another request succeeds. */
   readonly failure: Signal<string | null>;
   readonly request: Bridge<C>['request'];
@@ -31,7 +31,7 @@ export interface Panel<C extends PanelContract> {
     method: M,
     params: Params<C, M>,
     options?: RequestOptions,
-  ): Promise<Result<C, M> | null>;
+  ): Promise<MethodResult<C, M> | null>;
 }
 
 /**

@@ -1,10 +1,10 @@
 /** An arrow inside an SVG. It has the color of `--ink` (arrows.css). */
 import type { ComponentChildren } from 'preact';
-import { traceCross, traceHead, traceLine, type Line } from './arrows.ts';
+import { traceCross, traceHead, traceLine, type ArrowLine } from './arrows.ts';
 import type { Point } from './geometry.ts';
 
 interface ArrowProps {
-  readonly line: Line;
+  readonly line: ArrowLine;
   /** The arrow's route as an SVG path, if that isn't the line's own. */
   readonly path?: string;
   /** A cross marks the end of a message that was lost. */

@@ -9,10 +9,10 @@ import {
   type Rect,
   type Size,
 } from './geometry.ts';
-import { keepInside, placeLabel, type Candidate, type Surroundings } from './labels.ts';
+import { keepInside, placeLabel, type LabelCandidate, type LabelSurroundings } from './labels.ts';
 
 /** A line is straight unless it has a bend or corners. */
-export interface Line {
+export interface ArrowLine {
   readonly start: Point;
   readonly end: Point;
   /** The control point of a curve. */
@@ -32,15 +32,15 @@ const HEAD = 9;
 const CORNER_RADIUS = 8;
 
 /** The straight stretches of a line that has no bend. */
-export function listLegs({ start, corners = [], end }: Line): Line[] {
+export function listLegs({ start, corners = [], end }: ArrowLine): ArrowLine[] {
   return [...corners, end].map((point, index) => ({ start: corners[index - 1] ?? start, end: point }));
 }
 
-export const measureLine = (line: Line): number =>
+export const measureLine = (line: ArrowLine): number =>
   listLegs(line).reduce((sum, leg) => sum + distance(leg.start, leg.end), 0);
 
 /** @param aside how far to the right of the line, looking from its start */
-export function pointOn(line: Line, share: number, aside = 0): Point {
+export function pointOn(line: ArrowLine, share: number, aside = 0): Point {
   const { start, end, bend, corners } = line;
   if (bend)
     return interpolatePoint(interpolatePoint(start, bend, share), interpolatePoint(bend, end, share), share, aside);
@@ -55,12 +55,12 @@ export function pointOn(line: Line, share: number, aside = 0): Point {
 }
 
 /** The beginning of a straight or bent line, up to a share of its way. */
-export function cutLine(line: Line, share: number): Line {
+export function cutLine(line: ArrowLine, share: number): ArrowLine {
   const { start, bend } = line;
   return { start, end: pointOn(line, share), ...(bend && { bend: interpolatePoint(start, bend, share) }) };
 }
 
-export function traceLine({ start, end, bend, corners = [] }: Line): string {
+export function traceLine({ start, end, bend, corners = [] }: ArrowLine): string {
   if (bend) return `M${formatPoint(start)}Q${formatPoint(bend)} ${formatPoint(end)}`;
   const turns = corners.map((corner, index) =>
     traceTurn(corners[index - 1] ?? start, corner, corners[index + 1] ?? end, CORNER_RADIUS),
@@ -69,13 +69,13 @@ export function traceLine({ start, end, bend, corners = [] }: Line): string {
 }
 
 /** The corners of the arrowhead whose tip is the line's end. */
-export function outlineHead({ start, end, bend, corners }: Line, size = HEAD): Point[] {
+export function outlineHead({ start, end, bend, corners }: ArrowLine, size = HEAD): Point[] {
   const from = bend ?? corners?.at(-1) ?? start;
   const base = 1 - size / Math.max(1, distance(from, end));
   return [interpolatePoint(from, end, base, size / 2), end, interpolatePoint(from, end, base, -size / 2)];
 }
 
-export const traceHead = (line: Line, size?: number): string =>
+export const traceHead = (line: ArrowLine, size?: number): string =>
   `M${outlineHead(line, size).map(formatPoint).join('L')}z`;
 
 /** Returns the path of a cross, which takes the place of the arrowhead of a message that was lost. */
@@ -95,17 +95,17 @@ export interface LabelWish {
 
 /** The label's box, or null if there is no room. Its cost is about its distance from the line in pixels. */
 export function placeOnLine(
-  line: Line,
+  line: ArrowLine,
   wish: LabelWish,
-  surroundings: Surroundings & { readonly room: Size },
+  surroundings: LabelSurroundings & { readonly room: Size },
 ): Rect | null {
   const candidates = listCandidates(line, wish, surroundings.room);
   return placeLabel(candidates, { gap: LABEL_GAP, ...surroundings })?.boxes[0] ?? null;
 }
 
-function* listCandidates(line: Line, wish: LabelWish, room: Size): Generator<Candidate> {
+function* listCandidates(line: ArrowLine, wish: LabelWish, room: Size): Generator<LabelCandidate> {
   const { width, preferred = [], reach = -1, mayPassEnds } = wish;
-  const candidateAt = (center: Point, cost: number): Candidate => ({
+  const candidateAt = (center: Point, cost: number): LabelCandidate => ({
     boxes: [keepInside(centerRectAt(center, { width, height: LABEL_HEIGHT }), room.width)],
     cost,
   });

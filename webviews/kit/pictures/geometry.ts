@@ -13,7 +13,7 @@ export interface Rect extends Point, Size {}
 export type Rects = ReadonlyMap<string, Rect>;
 
 /** The axis along which the arrows of a drawing mostly point. */
-export type Axis = 'x' | 'y';
+export type MainAxis = 'x' | 'y';
 
 export const centerOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width / 2, y: y + height / 2 });
 
@@ -69,7 +69,7 @@ export function overlaps(one: Rect, other: Rect, gap = 0): boolean {
 }
 
 /** Swaps x and y if the axis is y, so that code for left to right also serves top to bottom. */
-export function orientRect(rect: Rect, axis: Axis): Rect {
+export function orientRect(rect: Rect, axis: MainAxis): Rect {
   return axis === 'x' ? rect : { x: rect.y, y: rect.x, width: rect.height, height: rect.width };
 }
 

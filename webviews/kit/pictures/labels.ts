@@ -1,14 +1,14 @@
 /** Places labels. A picture lists the candidates for a label, each with a cost, and the cheapest free one wins. */
 import { encloses, overlaps, type Rect, type Size } from './geometry.ts';
 
-export interface Candidate {
+export interface LabelCandidate {
   /** What the label would cover. Most labels are one box, but a flag also has a pole. */
   readonly boxes: readonly Rect[];
   /** How much worse this place is than the ideal one. */
   readonly cost: number;
 }
 
-export interface Surroundings {
+export interface LabelSurroundings {
   /** What a label must not cover, including the labels that were placed before it. */
   readonly taken: readonly Rect[];
   /** The minimum distance between a label and any occupied area. */
@@ -23,9 +23,9 @@ export interface Surroundings {
  * Picks the cheapest free place for a label, or returns undefined if there is none. The earlier candidate wins a tie.
  * @param candidates in the order of their costs, so that the search can stop at the first one that can't win
  */
-export function placeLabel<Chosen extends Candidate>(
+export function placeLabel<Chosen extends LabelCandidate>(
   candidates: Iterable<Chosen>,
-  { taken, gap = 0, room, penalty = () => 0 }: Surroundings,
+  { taken, gap = 0, room, penalty = () => 0 }: LabelSurroundings,
 ): Chosen | undefined {
   const frame = room && { x: 0, y: 0, ...room };
   const isFree = (box: Rect): boolean =>

@@ -1,10 +1,10 @@
 /** Leads each message along its line, and finds a place for its capsule. */
 import type { Flight } from '../../../src/shared/contract/simulation/views/network.ts';
-import { cutLine, LABEL_HEIGHT, LABEL_STEP, listLegs, placeOnLine, type Line } from './arrows.ts';
+import { cutLine, LABEL_HEIGHT, LABEL_STEP, listLegs, placeOnLine, type ArrowLine } from './arrows.ts';
 import { centerRectAt, overlaps, clipSegment, crossProduct, type Rect, type Size } from './geometry.ts';
 import type { Measure } from './text.ts';
 
-export interface Route extends Line {
+export interface MessageRoute extends ArrowLine {
   readonly flight: Omit<Flight, 'from' | 'to' | 'label'>;
   /** The message's label, with its sign, if it's lost or held up. */
   readonly text: string;
@@ -12,12 +12,12 @@ export interface Route extends Line {
   readonly capsule: Rect | null;
 }
 
-export interface Stage {
+export interface RoutingArea {
   readonly room: Size;
   /** Everything that a capsule must not cover, such as nodes and headings. */
   readonly obstacles: readonly Rect[];
   /** The lines of a partition, at which a message that it blocks ends. */
-  readonly dividers?: readonly Line[];
+  readonly dividers?: readonly ArrowLine[];
   readonly measure: Measure;
 }
 
@@ -45,16 +45,16 @@ export function areCrowded(flights: readonly Flight[]): boolean {
 /** The step's own messages choose their places first. */
 export function routeMessages<Each extends Flight>(
   flights: readonly Each[],
-  lineOf: (flight: Each) => Line,
-  { room, obstacles, dividers = [], measure }: Stage,
-): Route[] {
+  lineOf: (flight: Each) => ArrowLine,
+  { room, obstacles, dividers = [], measure }: RoutingArea,
+): MessageRoute[] {
   const taken = [...obstacles];
   const lines = new Map(flights.map((flight) => [flight, lineOf(flight)]));
   const prominent = flights.filter(({ weight }) => weight !== 'routine');
   const [stopped, named] = [new Set<string>(), new Set<string>()];
   const isCrowded = areCrowded(flights);
 
-  const placeCapsule = (flight: Flight, line: Line, text: string): Rect | null => {
+  const placeCapsule = (flight: Flight, line: ArrowLine, text: string): Rect | null => {
     const width = measure(text) + CAPSULE_PADDING;
     const isCurrent = flight.weight === 'current' || flight.fate === 'arrived';
     const reach = isCurrent ? (named.size === 0 ? REACH.first : REACH.current) : REACH.earlier;
@@ -70,7 +70,7 @@ export function routeMessages<Each extends Flight>(
 
   return flights
     .toSorted((one, other) => ORDER[one.weight] - ORDER[other.weight] || one.id - other.id)
-    .map((flight): Route => {
+    .map((flight): MessageRoute => {
       const { from, fate, weight, label, shortLabel, isDelayed } = flight;
       const whole = lines.get(flight)!;
       const line = fate === 'lost' ? dividers.reduce(stopAt, whole) : whole;
@@ -96,7 +96,7 @@ export function routeMessages<Each extends Flight>(
 /** The distances from its line at which a capsule would rather stand than on the line. */
 function chooseSides(
   flight: Flight,
-  { start, end }: Line,
+  { start, end }: ArrowLine,
   width: number,
   others: readonly Flight[],
 ): readonly number[] {
@@ -111,7 +111,7 @@ function chooseSides(
 }
 
 /** Ends a line where it crosses a divider. One that doesn't cross it is returned as it is. */
-export function stopAt(line: Line, divider: Line): Line {
+export function stopAt(line: ArrowLine, divider: ArrowLine): ArrowLine {
   const { start, end } = line;
   const [from, to] = [start, end].map((point) => crossProduct(divider.start, divider.end, point));
   if (from! * to! >= 0 || crossProduct(start, end, divider.start) * crossProduct(start, end, divider.end) > 0)
@@ -119,7 +119,7 @@ export function stopAt(line: Line, divider: Line): Line {
   return cutLine(line, from! / (from! - to!));
 }
 
-function crosses(box: Rect, lines: readonly Line[]): boolean {
+function crosses(box: Rect, lines: readonly ArrowLine[]): boolean {
   return lines.some(({ start, end }) => clipSegment(box, start, end));
 }
 

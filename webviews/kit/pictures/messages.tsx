@@ -10,7 +10,7 @@ import { Arrow, HeldSign } from './arrow.tsx';
 import { traceLine, pointOn } from './arrows.ts';
 import { formatPoint, styleOf } from './geometry.ts';
 import { hueOf } from './tones.tsx';
-import type { Route } from './message-routes.ts';
+import type { MessageRoute } from './message-routes.ts';
 
 /** A dot keeps this share of its way from both ends, where it would crowd the nodes and the arrowheads. */
 const INSET = 0.12;
@@ -20,7 +20,7 @@ const HELD_AT = 0.8;
 /** A routine message has no line, so a tail shows where it comes from. A pointed one would look like an arrowhead. */
 const TAIL = 'M0 -1H-20v2H0z';
 
-function attributesOf({ flight: { id, fate, weight, isDelayed, isRefusal, hue } }: Route) {
+function attributesOf({ flight: { id, fate, weight, isDelayed, isRefusal, hue } }: MessageRoute) {
   return {
     'data-message': fate === 'in flight' ? id : undefined,
     'data-weight': weight,
@@ -30,7 +30,13 @@ function attributesOf({ flight: { id, fate, weight, isDelayed, isRefusal, hue } 
   };
 }
 
-export function Wires({ routes, time }: { readonly routes: readonly Route[]; readonly time: ReadonlySignal<number> }) {
+export function Wires({
+  routes,
+  time,
+}: {
+  readonly routes: readonly MessageRoute[];
+  readonly time: ReadonlySignal<number>;
+}) {
   const layer = useRef<SVGGElement>(null);
   // The step's own messages come first in the list, and are drawn on top.
   const drawn = routes.toReversed();
@@ -62,7 +68,7 @@ export function Wires({ routes, time }: { readonly routes: readonly Route[]; rea
 /** A step leaves most messages on their way. */
 const Wire = memo(DrawnWire, ({ route, path }) => [path, ...Object.values(attributesOf(route)), route.flight.fate]);
 
-function DrawnWire({ route, path }: { readonly route: Route; readonly path: string }) {
+function DrawnWire({ route, path }: { readonly route: MessageRoute; readonly path: string }) {
   const { weight, fate, isDelayed } = route.flight;
   const isRoutine = weight === 'routine';
   const isMoving = fate === 'in flight' && !isDelayed;
@@ -82,7 +88,7 @@ function DrawnWire({ route, path }: { readonly route: Route; readonly path: stri
   );
 }
 
-export function Capsules({ routes }: { readonly routes: readonly Route[] }) {
+export function Capsules({ routes }: { readonly routes: readonly MessageRoute[] }) {
   return (
     <>
       {routes.map(

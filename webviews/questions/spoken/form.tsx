@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Answer, QuestionView } from '../../../src/shared/contract/course/questions.ts';
 import { Button } from '../../kit/controls/button.tsx';
 import type { AnsweringPanel } from '../answering.ts';
-import type { Draft } from '../drafts.ts';
+import type { AnswerDraft } from '../drafts.ts';
 import { isExam } from '../moves.ts';
 import { WrittenField } from '../written-field.tsx';
 import { writtenAnswer } from '../written.tsx';
@@ -15,7 +15,7 @@ const WHOLE_SECONDS = 90;
 interface FormProps {
   readonly panel: AnsweringPanel;
   readonly question: QuestionView;
-  readonly draft: Draft;
+  readonly draft: AnswerDraft;
   readonly onAnswer: (answer: Answer) => void;
 }
 

@@ -3,14 +3,14 @@ import type { Feedback, Marking, QuestionView } from '../../../src/shared/contra
 import { Button } from '../../kit/controls/button.tsx';
 import { WithCode } from '../../kit/text/with-code.tsx';
 import type { AnsweringPanel, AnsweringState } from '../answering.ts';
-import type { Draft } from '../drafts.ts';
+import type { AnswerDraft } from '../drafts.ts';
 import type { Moves } from '../moves.ts';
 
 export interface PointsProps {
   readonly panel: AnsweringPanel;
   readonly question: QuestionView;
   readonly feedback: Feedback;
-  readonly draft: Draft;
+  readonly draft: AnswerDraft;
   readonly moves: Moves;
 }
 

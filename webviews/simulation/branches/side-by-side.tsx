@@ -1,12 +1,12 @@
 /** The events of two branches around their first difference: the common ones first, then one column per branch. */
-import type { ComparisonView, EventView } from '../../../src/shared/contract/simulation/simulation.ts';
+import type { BranchComparisonView, EventView } from '../../../src/shared/contract/simulation/simulation.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { mergeIntoRows } from './sides.ts';
 import { formatMoment } from '../time.ts';
 
 interface SideBySideProps {
   readonly model: SimulationModel;
-  readonly comparison: ComparisonView & { readonly from: number };
+  readonly comparison: BranchComparisonView & { readonly from: number };
 }
 
 // The table has explicit roles, because tables with another CSS display lose their meaning for screen readers.

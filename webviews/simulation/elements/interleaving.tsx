@@ -3,7 +3,7 @@
  * effect, and arrows between those that no order explains.
  */
 import { useRef } from 'preact/hooks';
-import type { ArrowView, OperationView } from '../../../src/shared/contract/simulation/elements.ts';
+import type { OrderArrowView, OperationView } from '../../../src/shared/contract/simulation/elements.ts';
 import { Arrow } from '../../kit/pictures/arrow.tsx';
 import type { Point } from '../../kit/pictures/geometry.ts';
 import { useSize } from '../../kit/pictures/size.ts';
@@ -18,7 +18,7 @@ const GUTTER = { two: 18, more: 7 };
 interface InterleavingProps {
   readonly operations: readonly OperationView[];
   readonly marked: ReadonlySet<number>;
-  readonly arrows: readonly ArrowView[];
+  readonly arrows: readonly OrderArrowView[];
   /** Whether somebody wants to see the marked operations, however long ago they were. */
   readonly isAsked: boolean;
   readonly nameOf: (client: number) => string;

@@ -5,7 +5,7 @@ import type { MenuItem } from '../../kit/controls/menu.tsx';
 import { describeFields } from './descriptions.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { cutAt, isCutAt, isolate } from './partitions.ts';
-import type { ActionItem, Faults, Target, TargetMenu } from '../views/targets.ts';
+import type { ActionItem, Faults, ClickTarget, TargetMenu } from '../views/targets.ts';
 
 /**
  * “Delay it” holds a message for this many seconds of playback, which is long enough for other events to overtake it.
@@ -44,7 +44,11 @@ export function listStatusActions({ id, status }: NodeView): readonly NodeAction
 }
 
 /** Returns the target's menu, or undefined if a click on it offers nothing. */
-export function buildTargetMenu(model: SimulationModel, target: Target, clicked: ClickedRun): TargetMenu | undefined {
+export function buildTargetMenu(
+  model: SimulationModel,
+  target: ClickTarget,
+  clicked: ClickedRun,
+): TargetMenu | undefined {
   const { nodes, messages } = clicked.run;
   const toMenu = (label: string, items: readonly MenuItem[]) => (items.length > 0 ? { label, items } : undefined);
   if (target.kind === 'node') {

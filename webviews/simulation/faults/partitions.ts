@@ -4,14 +4,14 @@ import type { Action, NodeView, TwinView } from '../../../src/shared/contract/si
 export type Network = Pick<TwinView, 'nodes' | 'elements' | 'cuts'>;
 
 /** A gap in the picture: the two nodes next to it, and all that are drawn on either side. */
-export interface Gap {
+export interface PartitionGap {
   readonly left: number;
   readonly right: number;
   readonly near: readonly number[];
   readonly far: readonly number[];
 }
 
-export function isCutAt({ left, right }: Gap, network: Network): boolean {
+export function isCutAt({ left, right }: PartitionGap, network: Network): boolean {
   return areApart(left, right, network);
 }
 
@@ -19,7 +19,7 @@ export function isCutAt({ left, right }: Gap, network: Network): boolean {
  * Builds the action that cuts the network at a gap. Earlier cuts stay. A node that isn't drawn goes with its region, or
  * else with the larger side.
  */
-export function cutAt({ near, far }: Pick<Gap, 'near' | 'far'>, network: Network): Action {
+export function cutAt({ near, far }: Pick<PartitionGap, 'near' | 'far'>, network: Network): Action {
   const isNear = (node: number): boolean => {
     const drawn = [node, ...regionOf(node, network).nodes].find((each) => near.includes(each) || far.includes(each));
     return drawn === undefined ? near.length >= far.length : near.includes(drawn);

@@ -7,7 +7,7 @@ import type {
 import type { Panel } from '../../kit/panel/panel.tsx';
 import type { Parts } from '../../kit/panel/parts.ts';
 import type { Playback } from '../playback/playback.ts';
-import type { Draft } from './drafts.ts';
+import type { FormDraft } from './drafts.ts';
 import type { Look, LookSignals } from './look.ts';
 import type { RequestQueue } from './requests.ts';
 
@@ -19,7 +19,7 @@ export interface ModelCore {
   readonly look: LookSignals;
   readonly playback: Playback;
   readonly notice: Signal<string | null>;
-  readonly drafts: Readonly<Record<'search', Draft>>;
+  readonly drafts: Readonly<Record<'search', FormDraft>>;
   openPart(part: Look['part']): void;
   updateNotebook(change: (view: SimulationView) => Notebook): Promise<boolean>;
   rerun(request: () => Promise<unknown>): void;

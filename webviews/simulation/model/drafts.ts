@@ -5,7 +5,7 @@ import type { Signal } from '@preact/signals';
 export type Texts = Readonly<Record<string, string>>;
 
 /** The texts of a single form. Fields with their default value aren't stored. */
-export class Draft {
+export class FormDraft {
   private readonly drafts: Signal<Readonly<Record<string, Texts>>>;
   private readonly form: string;
 

@@ -1,6 +1,6 @@
 /** The learner's layout of the panel, which survives the page. */
 import * as v from 'valibot';
-import { ComparisonView, WhyView } from '../../../src/shared/contract/simulation/simulation.ts';
+import { BranchComparisonView, WhyView } from '../../../src/shared/contract/simulation/simulation.ts';
 import { createLookSignals, type LookSignals as MemorySignals, type Memory } from '../../kit/panel/memory.ts';
 
 const index = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -41,7 +41,7 @@ const Look = v.object({
   /** The latest answer to why a field has its value. It stays visible while the learner follows the causes. */
   why: v.optional(v.nullable(WhyView), null),
   /** The latest comparison of two branches: `from`, which was current then, and `branch`. */
-  comparison: v.optional(v.nullable(v.object({ ...ComparisonView.entries, from: index })), null),
+  comparison: v.optional(v.nullable(v.object({ ...BranchComparisonView.entries, from: index })), null),
   /** The failure whose prevention is shown: a property, or null for a run that is stuck. */
   prevention: v.optional(v.nullable(v.object({ property: v.nullable(v.string()) })), null),
   /** Text that was typed but not sent, by form and field. */

@@ -32,7 +32,7 @@ import { ProofPause } from './proof-pause.ts';
 import { Walkthrough } from './walkthrough.ts';
 import { Sharing } from './sharing.ts';
 import type { ModelCore } from './core.ts';
-import { Draft } from './drafts.ts';
+import { FormDraft } from './drafts.ts';
 import { isAtOpening } from '../experiments/opening.ts';
 import { findCurrentExperiment, isAtProof } from '../experiments/current.ts';
 import { EventPages } from '../events/event-pages.ts';
@@ -40,20 +40,20 @@ import { Finder } from '../events/finder.ts';
 import { lookOf, type Look, type LookSignals } from './look.ts';
 import { listMoments, nextMoment } from '../scene/moments.ts';
 import { detectAttention } from '../playback/attention.ts';
-import { earlier, Playback, type Stop } from '../playback/playback.ts';
+import { earlier, Playback, type PlaybackStop } from '../playback/playback.ts';
 import { Narrator } from '../player/narrator.ts';
 import { RequestQueue } from './requests.ts';
 import { isNarrow, isWide } from './room.ts';
 import { HistorySource } from '../space-time/source.ts';
 import type { Micros } from '../time.ts';
 import { TimingModel } from '../timing/model.ts';
-import { Marks } from '../space-time/vocabulary.ts';
+import { MessageMarks } from '../space-time/vocabulary.ts';
 
 /**
  * Where the player is embedded. Only a `panel` has the tools under Details. A `figure` is part of a page, a `still` is
  * a frozen figure beside an unanswered question, and `welcome` is the figure on Home.
  */
-export type Placement = 'panel' | 'figure' | 'still' | 'welcome';
+export type PlayerEmbedding = 'panel' | 'figure' | 'still' | 'welcome';
 
 /** How far `deferredView` lags behind. The picture is painted first, and the delay is too short to notice. */
 const DEFERRAL_MS = 50;
@@ -144,10 +144,10 @@ export class SimulationModel implements ModelCore {
   /** The state of timing measurements, such as how long an election takes over many trials. */
   readonly timing: TimingModel;
   /** Assigns each message type its symbol, which is the same in the picture and in the space-time diagram. */
-  readonly marks: Marks;
+  readonly marks: MessageMarks;
   /** The panel's layout and selection. They are saved, so they survive a reload of the webview. */
   readonly look: LookSignals;
-  readonly drafts: Readonly<Record<'command' | 'parameters' | 'search', Draft>>;
+  readonly drafts: Readonly<Record<'command' | 'parameters' | 'search', FormDraft>>;
   readonly dialogs: Dialogs = new Dialogs(this);
   readonly predictions: Predictions = new Predictions(this);
   readonly sharing: Sharing = new Sharing(this);
@@ -167,7 +167,7 @@ export class SimulationModel implements ModelCore {
   readonly queue = new RequestQueue();
   private pendingScrubTime: Micros | null = null;
 
-  constructor(panel: Panel<SimulationContract>, placement: Placement = 'panel') {
+  constructor(panel: Panel<SimulationContract>, placement: PlayerEmbedding = 'panel') {
     this.panel = panel;
     this.isFigure = placement !== 'panel';
     this.isStill = placement === 'still';
@@ -179,14 +179,14 @@ export class SimulationModel implements ModelCore {
     this.isNarrow = isNarrow(panel.state.peek().isPage === true);
     this.events = new EventPages((from, count) => this.panel.request('events', { from, count }));
     this.history = new HistorySource((request) => this.panel.request('spaceTime', request));
-    const createDraft = (form: string): Draft => new Draft(this.look.drafts, form);
+    const createDraft = (form: string): FormDraft => new FormDraft(this.look.drafts, form);
     this.drafts = {
       command: createDraft('command'),
       parameters: createDraft('parameters'),
       search: createDraft('search'),
     };
     this.timing = new TimingModel(panel.state, panel, this.queue, createDraft('timing'));
-    this.marks = new Marks(() => this.view.peek().answers, this.look.messageTypes);
+    this.marks = new MessageMarks(() => this.view.peek().answers, this.look.messageTypes);
     this.selectedEvent = computed(() => {
       const { now } = this.view.value;
       const picked = now.find(({ id }) => id === this.look.event.value);
@@ -500,7 +500,7 @@ export class SimulationModel implements ModelCore {
   /**
    * Finds the first violated property after a step, where playback stops. It only knows the steps that have been run.
    */
-  private findViolationAfter(step: number): Stop | undefined {
+  private findViolationAfter(step: number): PlaybackStop | undefined {
     // A simulator keeps playing after a violation, because breaking it is the point.
     if (this.isLive.value) return undefined;
     const violation = this.view.value.violations.find((each) => each.step > step);

@@ -1,7 +1,7 @@
 /** Asks the learner what happens next in any run, and stops the playback for it. */
 import { computed, signal, type Signal } from '@preact/signals';
 import type { PredictionView } from '../../../src/shared/contract/simulation/simulation.ts';
-import type { Stop } from '../playback/playback.ts';
+import type { PlaybackStop } from '../playback/playback.ts';
 import type { ModelCore } from './core.ts';
 
 export class Predictions {
@@ -45,7 +45,7 @@ export class Predictions {
   }
 
   /** Playing stops at the step with the question, and again at its outcome. */
-  nextOfPrediction(): Stop | undefined {
+  nextOfPrediction(): PlaybackStop | undefined {
     const prediction = this.predicting.value ? this.prediction.value : null;
     if (prediction === null) return undefined;
     const next = [prediction, prediction.settled].find(({ step }) => step > this.core.view.value.cursor.step);

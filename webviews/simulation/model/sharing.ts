@@ -1,6 +1,6 @@
 /** Takes a run out of the panel: as a link, a picture, a page, a scenario or a file. */
 import type { ExportRequest } from '../../../src/shared/contract/simulation/simulation.ts';
-import type { Picture } from '../../../src/shared/contract/simulation/space-time.ts';
+import type { SavedPicture } from '../../../src/shared/contract/simulation/space-time.ts';
 import type { ModelCore } from './core.ts';
 
 export class Sharing {
@@ -11,7 +11,7 @@ export class Sharing {
   }
 
   /** @param done the message once the extension has received it */
-  savePicture(picture: Picture, done: string): Promise<void> {
+  savePicture(picture: SavedPicture, done: string): Promise<void> {
     return this.core.queue.add(async () => {
       if ((await this.core.panel.attempt('savePicture', picture)) !== null) this.core.notice.value = done;
     });

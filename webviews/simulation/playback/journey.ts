@@ -10,7 +10,7 @@ export interface Destination {
   readonly target: SeekTarget;
 }
 
-export interface Route {
+export interface JourneyRoute {
   /** The moment at which the route begins. */
   readonly origin: SimulationView['cursor'];
   readonly waypoints: readonly Waypoint[];
@@ -18,7 +18,7 @@ export interface Route {
 }
 
 /** A part of the way. The clock rests, then moves evenly, and at the end the cursor goes to the target. */
-export interface Leg extends Destination {
+export interface JourneyLeg extends Destination {
   readonly from: Micros;
   /** How long the clock rests, in milliseconds on the screen, at the usual speed. */
   readonly rests: number;
@@ -42,10 +42,10 @@ type Shown = Pick<SimulationView, 'cursor' | 'pace' | 'messages' | 'lost' | 'now
  * @param from the time of the picture
  */
 export function nextLeg(
-  { origin, waypoints, end }: Route,
+  { origin, waypoints, end }: JourneyRoute,
   { cursor, pace, messages, lost, now }: Shown,
   from: Micros,
-): Leg {
+): JourneyLeg {
   const last = 'step' in end.target ? end.target.step : Infinity;
   const next = waypoints.find(({ step }) => step > cursor.step && step < last);
   const { time, target } = next ? { time: next.time, target: { step: next.step } } : end;

@@ -5,15 +5,15 @@
 import { computed, signal, type ReadonlySignal, type Signal } from '@preact/signals';
 import type { SeekTarget, SimulationView, Waypoint } from '../../../src/shared/contract/simulation/simulation.ts';
 import type { Parts } from '../../kit/panel/parts.ts';
-import { nextLeg, type Destination, type Leg, type Route } from './journey.ts';
+import { nextLeg, type Destination, type JourneyLeg, type JourneyRoute } from './journey.ts';
 import { SPEEDS, type Micros } from '../time.ts';
 
 /** A step at which playing stops automatically. */
-export interface Stop extends Destination {
+export interface PlaybackStop extends Destination {
   readonly step: number;
 }
 
-export function earlier(one: Stop | undefined, other: Stop | undefined): Stop | undefined {
+export function earlier(one: PlaybackStop | undefined, other: PlaybackStop | undefined): PlaybackStop | undefined {
   if (!one || !other) return one ?? other;
   return other.step < one.step || (other.step === one.step && other.time < one.time) ? other : one;
 }
@@ -39,10 +39,10 @@ const REDUCED_MOTION_STRIDE_MS = 700;
 /** The way to a moment, on which the learner sees what leads there. */
 interface Journey {
   /** The route, whose waypoints arrive a moment after the journey has begun. */
-  route: Route;
+  route: JourneyRoute;
   readonly onArrival: (() => void) | undefined;
   /** The present leg, and when it began; null between two. */
-  leg: (Leg & { readonly began: number }) | null;
+  leg: (JourneyLeg & { readonly began: number }) | null;
 }
 
 interface PlaybackOptions {
@@ -57,9 +57,9 @@ interface PlaybackOptions {
   /** What the learner is doing in the picture: choosing from a menu, or pointing at a message. */
   readonly attention: () => 'choosing' | 'pointing' | null;
   /** Returns the first stop after the cursor, if any. */
-  readonly nextStop: () => Stop | undefined;
+  readonly nextStop: () => PlaybackStop | undefined;
   /** A stop after this step that has already been passed, because it only became known by playing past it. */
-  readonly passed: (step: number) => Stop | undefined;
+  readonly passed: (step: number) => PlaybackStop | undefined;
   /** Asks for the steps worth seeing up to a time. The panel is busy until they have been delivered. */
   readonly waypoints: (until: Micros, deliver: (found: readonly Waypoint[]) => void) => void;
   /** Moves the cursor, and resolves to false if that fails. */
@@ -247,7 +247,7 @@ export class Playback {
     this.schedule();
   }
 
-  private stopAt({ target }: Pick<Stop, 'target'>): void {
+  private stopAt({ target }: Pick<PlaybackStop, 'target'>): void {
     this.stop();
     void this.ask(target);
   }

@@ -9,13 +9,13 @@ import type { MenuItem } from '../../kit/controls/menu.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { listMoments } from '../scene/moments.ts';
 import { TextSwitch } from '../playback/transport.tsx';
-import type { Move } from './narrator.ts';
+import type { MainButtonAction } from './narrator.ts';
 import { captionOf } from './pages.ts';
 import { Choices, Explanation, type Tell } from './question.tsx';
 import { StepSentence } from './sentence.tsx';
 import { Turn } from './turn.tsx';
 
-const LABELS: Readonly<Record<Move, string>> = {
+const LABELS: Readonly<Record<MainButtonAction, string>> = {
   skip: 'Skip',
   answer: 'Answer',
   next: 'Next',

@@ -6,10 +6,10 @@ import type { Notebook, SimulationView } from '../../../src/shared/contract/simu
 import { derived, type Parts } from '../../kit/panel/parts.ts';
 import { listMoments, placeIn } from '../scene/moments.ts';
 import type { Playback } from '../playback/playback.ts';
-import { buildPages, type Page } from './pages.ts';
+import { buildPages, type StoryPage } from './pages.ts';
 
 /** What the main button does. `rest` plays a scene that tells nothing after its start. */
-export type Move = 'skip' | 'answer' | 'next' | 'rest' | 'rewind';
+export type MainButtonAction = 'skip' | 'answer' | 'next' | 'rest' | 'rewind';
 
 interface NarratorOptions {
   readonly view: Parts<SimulationView>;
@@ -58,7 +58,7 @@ export class Narrator {
   );
   /** Whether the learner has been to the last page. */
   readonly hasEnded = signal(false);
-  readonly move = computed((): Move => {
+  readonly move = computed((): MainButtonAction => {
     const { playback, view } = this.options;
     if (playback.traveling.value) return 'skip';
     if (this.page.value.kind === 'question' && this.given.value === undefined) return 'answer';
@@ -156,7 +156,7 @@ export class Narrator {
     });
   }
 
-  private answerOn(page: Page): readonly number[] | undefined {
+  private answerOn(page: StoryPage): readonly number[] | undefined {
     return page.kind === 'text' ? undefined : this.options.view.value.notebook.answers[page.id];
   }
 }

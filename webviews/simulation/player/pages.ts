@@ -2,7 +2,7 @@
 import { answerKey, narrationOf, type SceneQuestion } from '../../../src/shared/contract/simulation/scene-questions.ts';
 import type { Moment } from '../../../src/shared/contract/simulation/simulation.ts';
 
-export type Page = { readonly moment: number } & (
+export type StoryPage = { readonly moment: number } & (
   | { readonly kind: 'text' }
   /** `id` is the key of the answer in the notebook. */
   | { readonly kind: 'question' | 'explanation'; readonly question: SceneQuestion; readonly id: string }
@@ -12,10 +12,10 @@ export type Page = { readonly moment: number } & (
  * The learner predicts, watches, and then reads why: a moment's last question is explained at the next moment, if there
  * is one. What the first moment says has a page of its own, so a figure keeps its height until the learner starts it.
  */
-export function buildPages(moments: readonly Moment[]): readonly Page[] {
+export function buildPages(moments: readonly Moment[]): readonly StoryPage[] {
   const opening = moments[0]?.told ?? [];
   const onlyAsks = opening.length > 0 && opening.every(({ kind }) => kind === 'ask');
-  const pages: Page[] = onlyAsks ? [] : [{ kind: 'text', moment: 0 }];
+  const pages: StoryPage[] = onlyAsks ? [] : [{ kind: 'text', moment: 0 }];
   for (const [moment, { told }] of moments.entries()) {
     const lastAsked = told.findLastIndex(({ kind }) => kind === 'ask');
     if (lastAsked < 0 && pages.at(-1)!.moment < moment) pages.push({ kind: 'text', moment });
@@ -38,7 +38,7 @@ export function buildPages(moments: readonly Moment[]): readonly Page[] {
  * @param showsAnswer whether the picture has the run that the question's `show` names
  */
 export function captionOf(
-  pages: readonly Page[],
+  pages: readonly StoryPage[],
   index: number,
   moments: readonly Moment[],
   showsAnswer: boolean,

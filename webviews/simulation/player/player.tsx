@@ -18,7 +18,7 @@ import { Settings } from './settings.tsx';
 import { StoryRoom } from './story-room.tsx';
 
 /** What only some of the player's places have. */
-export interface Surroundings {
+export interface PlayerExtras {
   readonly tell: Tell;
   /** The headline, unless it's a puzzle. */
   readonly task?: ComponentChildren;
@@ -31,7 +31,7 @@ export interface Surroundings {
   readonly spaceTime?: ComponentChildren;
 }
 
-export function Player({ model, ...around }: Surroundings & { readonly model: SimulationModel }) {
+export function Player({ model, ...around }: PlayerExtras & { readonly model: SimulationModel }) {
   const { scene, play } = model.view.value;
   const telling = useRef<HTMLElement>(null);
   useLayoutEffect(() => {

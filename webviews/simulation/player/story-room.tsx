@@ -5,7 +5,7 @@
 import { memo } from '../../kit/panel/memo.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { listMoments } from '../scene/moments.ts';
-import { captionOf, type Page } from './pages.ts';
+import { captionOf, type StoryPage } from './pages.ts';
 import { HYPOTHETICAL, isMultiple, SELECT_ALL } from './question.tsx';
 
 export function StoryRoom({ model }: { readonly model: SimulationModel }) {
@@ -16,7 +16,7 @@ export function StoryRoom({ model }: { readonly model: SimulationModel }) {
 
 /** The texts are attributes, which keeps the answers away from searches and screen readers. */
 const StandIns = memo(
-  ({ pages, captions }: { readonly pages: readonly Page[]; readonly captions: readonly string[] }) => (
+  ({ pages, captions }: { readonly pages: readonly StoryPage[]; readonly captions: readonly string[] }) => (
     <div class="story-room" aria-hidden="true">
       {pages.map((page, index) => (
         <div key={index} data-page={page.kind}>
@@ -34,7 +34,7 @@ const StandIns = memo(
 );
 
 /** Lists a page's texts at their longest. For an explanation, that is after the longest wrong answer. */
-function linesOf(page: Page): string[] {
+function linesOf(page: StoryPage): string[] {
   if (page.kind === 'text') return [];
   const { question, answers, explanation, isHypothetical } = page.question;
   const note = isMultiple(page.question) ? SELECT_ALL : '';

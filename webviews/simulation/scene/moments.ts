@@ -3,7 +3,7 @@ import { isSameRun } from '../../../src/shared/contract/simulation/playground.ts
 import { askedIn } from '../../../src/shared/contract/simulation/scene-questions.ts';
 import type { Moment, SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 
-export interface Place {
+export interface MomentPosition {
   /** The latest moment reached; -1 before the first. */
   readonly at: number;
   /** Whether the current branch diverged from the scenario's run before the moment, or has other settings. */
@@ -16,7 +16,7 @@ export function listMoments({ scene, branches }: SimulationView): readonly Momen
   return scene?.moments.filter(({ branch = 0 }) => branch < branches.length) ?? [];
 }
 
-export function placeIn(view: SimulationView): Place {
+export function placeIn(view: SimulationView): MomentPosition {
   if (view.play && !isSameRun(view.play.input, view.play.initial)) return { at: -1, hasLeft: true };
   const { step, time } = view.cursor;
   const { run, shared } = findOrigin(view);

@@ -102,10 +102,10 @@ export class Causality {
   }
 }
 
-export type Relation = 'self' | 'past' | 'future' | 'apart';
+export type CausalRelation = 'self' | 'past' | 'future' | 'apart';
 
 /** Whether an event is in the past or the future of the selected one. */
-export function relationTo(reach: Reach, columns: Columns, id: number): Relation {
+export function relationTo(reach: Reach, columns: Columns, id: number): CausalRelation {
   const line = columns.lineOf(id);
   if (id === reach.event) return 'self';
   if (line === columns.nodes) return 'apart';

@@ -1,8 +1,8 @@
 /** The diagram in words and tables. Screen readers always have it, and everybody else can show it. */
 import type { SimulationModel } from '../model/model.ts';
 import { formatMoment } from '../time.ts';
-import type { History } from './history.ts';
-import type { Span } from './spans.ts';
+import type { DiagramHistory } from './history.ts';
+import type { TimeSpan } from './spans.ts';
 import { countOf } from './words.ts';
 
 /** In a long list, only the latest are shown. */
@@ -59,11 +59,11 @@ export function DiagramText({ model, shown }: { readonly model: SimulationModel;
   );
 }
 
-function describeCutTimes({ spans: { cuts } }: History): string {
+function describeCutTimes({ spans: { cuts } }: DiagramHistory): string {
   return cuts.length === 0 ? 'The network was never cut.' : `The network was cut ${list(cuts, () => '')}.`;
 }
 
-function list<S extends Span>(spans: readonly S[], nameOf: (span: S) => string): string {
+function list<S extends TimeSpan>(spans: readonly S[], nameOf: (span: S) => string): string {
   if (spans.length === 0) return 'never';
   const told = spans
     .slice(-MAX_LISTED)

@@ -10,13 +10,13 @@ import { bookmarksOf } from '../branches/bookmarks.ts';
 import type { SimulationModel } from '../model/model.ts';
 import { CanvasPen } from './canvas-pen.ts';
 import { NONE } from './columns.ts';
-import type { History } from './history.ts';
+import type { DiagramHistory } from './history.ts';
 import { eventAt } from './hits.ts';
-import { findDestination, type Move } from './navigation.ts';
+import { findDestination, type NavigationMove } from './navigation.ts';
 import { paint, placeOfEvent } from './painter.ts';
 import { readPalette, watchTheme } from './palette.ts';
 import type { Palette } from './pen.ts';
-import { OF_SCREEN, type Drawn, type Scene } from './scene.ts';
+import { OF_SCREEN, type DrawnItems, type DiagramScene } from './scene.ts';
 import {
   alongOf,
   clampViewport,
@@ -29,7 +29,7 @@ import {
   fitToSpan,
   spanOf,
   zoomViewport,
-  type Orientation,
+  type TimeDirection,
   type Viewport,
 } from './viewport.ts';
 
@@ -55,7 +55,7 @@ export class Diagram {
   private readonly model: SimulationModel;
   private readonly theme = signal(0);
   private palette: Palette | null = null;
-  private drawn: Drawn = { marks: [], arrows: [], detailed: true };
+  private drawn: DrawnItems = { marks: [], arrows: [], detailed: true };
   private frame: number | null = null;
   /** The state that was the latest in the last frame. */
   private drawnFor: object | null = null;
@@ -63,7 +63,7 @@ export class Diagram {
   private leftOut = false;
   /** Whether the visible range follows the run. Panning and zooming turn this off. */
   private follows = true;
-  private placedFor: History | null = null;
+  private placedFor: DiagramHistory | null = null;
   private shownEvent: number | null = null;
   /** The event to which the panel is currently moving. Another key press continues from there. */
   private aim: number | null = null;
@@ -149,7 +149,7 @@ export class Diagram {
     });
   }
 
-  step(move: Move): void {
+  step(move: NavigationMove): void {
     const { columns } = this.model.history.history;
     const target = findDestination(columns, this.aim ?? this.model.selectedEvent.value ?? NONE, move);
     if (target !== null) this.select(target);
@@ -166,7 +166,7 @@ export class Diagram {
   }
 
   /** Everything to draw; by default, for the visible range. */
-  scene(view: Viewport = this.view.value): Scene {
+  scene(view: Viewport = this.view.value): DiagramScene {
     const { model } = this;
     const { history } = model.history;
     const { columns } = history;
@@ -356,6 +356,6 @@ export class Diagram {
   }
 }
 
-function orientationFor({ width, height }: Viewport): Orientation {
+function orientationFor({ width, height }: Viewport): TimeDirection {
   return width < NARROW || height > width ? 'down' : 'right';
 }

@@ -5,7 +5,7 @@ import { Columns } from './columns.ts';
 import { Flights } from './flights.ts';
 import { Spans } from './spans.ts';
 
-export class History {
+export class DiagramHistory {
   readonly columns: Columns;
   readonly causality: Causality;
   readonly flights: Flights;

@@ -5,7 +5,7 @@
 import { findCheapest, distance, distanceToSegment } from '../../kit/pictures/geometry.ts';
 import { toPoint } from './arrows.ts';
 import { NONE, type Columns } from './columns.ts';
-import type { Drawn } from './scene.ts';
+import type { DrawnItems } from './scene.ts';
 import { acrossOf, axesOf, lineAt, timeAt, type Viewport } from './viewport.ts';
 
 /** The distance in pixels at which the pointer hits the center of a mark, and an arrow. */
@@ -17,7 +17,7 @@ const LINE_REACH = 24;
 export function eventAt(
   columns: Columns,
   view: Viewport,
-  { marks, arrows, detailed }: Drawn,
+  { marks, arrows, detailed }: DrawnItems,
   x: number,
   y: number,
 ): number | null {

@@ -1,11 +1,11 @@
 /** The marks for kinds of events. The shape identifies the kind; color only helps. */
 import type { Ink } from './pen.ts';
-import type { Shape } from './shapes.ts';
+import type { MarkShape } from './shapes.ts';
 
 export interface EventMark {
   /** The mark's name in the legend. */
   readonly word: string;
-  readonly shape: Shape;
+  readonly shape: MarkShape;
   readonly ink: Ink;
   /** Whether it is drawn even if there are more events than pixels. */
   readonly outstanding: boolean;
@@ -13,14 +13,14 @@ export interface EventMark {
   readonly way: 'sends' | 'arrives' | 'lost' | null;
 }
 
-const mark = (word: string, shape: Shape, ink: Ink, outstanding = false): EventMark => ({
+const mark = (word: string, shape: MarkShape, ink: Ink, outstanding = false): EventMark => ({
   word,
   shape,
   ink,
   outstanding,
   way: null,
 });
-const ofMessage = (word: string, way: EventMark['way'], shape: Shape, ink: Ink): EventMark => ({
+const ofMessage = (word: string, way: EventMark['way'], shape: MarkShape, ink: Ink): EventMark => ({
   word,
   shape,
   ink,

@@ -1,14 +1,14 @@
 /** Moves between events with the keyboard. */
 import { NONE, type Columns } from './columns.ts';
 
-export type Move = 'next' | 'previous' | 'later' | 'earlier' | 'other-end' | 'line-after' | 'line-before';
+export type NavigationMove = 'next' | 'previous' | 'later' | 'earlier' | 'other-end' | 'line-after' | 'line-before';
 
 /**
  * Where a move leads from an event.
  * @param from NONE before the first event
  * @returns the event to go to; null if there is none
  */
-export function findDestination(columns: Columns, from: number, move: Move): number | null {
+export function findDestination(columns: Columns, from: number, move: NavigationMove): number | null {
   // Before anything has happened, only the first event can follow.
   if (from === NONE) return within(columns, 0);
   switch (move) {

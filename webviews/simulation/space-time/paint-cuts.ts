@@ -1,7 +1,7 @@
 /**
  * Draws cuts of the network: a band across all lines for the duration of the cut, with dashes between separated lines.
  */
-import type { Scene } from './scene.ts';
+import type { DiagramScene } from './scene.ts';
 import { TEXT_HEIGHT, type Sheet, type Spot } from './sheet.ts';
 import { spansBetween } from './spans.ts';
 import { acrossOf, spanOf } from './viewport.ts';
@@ -10,7 +10,7 @@ import { acrossOf, spanOf } from './viewport.ts';
 const HATCH = 14;
 const EDGE = 7;
 
-export function paintCuts(sheet: Sheet, { history, view, present, describeCut }: Scene): void {
+export function paintCuts(sheet: Sheet, { history, view, present, describeCut }: DiagramScene): void {
   const { from, to } = spanOf(view);
   const { plot } = sheet;
   for (const [span, begin, end] of sheet.stretches(spansBetween(history.spans.cuts, from, to), present)) {

@@ -2,8 +2,8 @@
 import type { Columns } from './columns.ts';
 import { isNote, MARKS } from './marks.ts';
 import { strengthAt } from './paint-lines.ts';
-import { placeMarks, type Placed } from './placing.ts';
-import type { DrawnMark, Limits, Scene } from './scene.ts';
+import { placeMarks, type PlacedLabel } from './placing.ts';
+import type { DrawnMark, DetailLimits, DiagramScene } from './scene.ts';
 import { TEXT_HEIGHT, type Sheet } from './sheet.ts';
 import { acrossOf, alongOf, spanOf, timeAt } from './viewport.ts';
 
@@ -20,7 +20,7 @@ interface Stretch {
 }
 
 /** The events in the plot, by line. */
-export function stretchesIn({ history: { columns }, view }: Scene): readonly Stretch[] {
+export function stretchesIn({ history: { columns }, view }: DiagramScene): readonly Stretch[] {
   const { from, to } = spanOf(view);
   const margin = 8 / view.scale;
   return Array.from({ length: view.lines }, (_, line) => ({
@@ -30,11 +30,11 @@ export function stretchesIn({ history: { columns }, view }: Scene): readonly Str
   }));
 }
 
-export function areFew(stretches: readonly Stretch[], { marks }: Limits): boolean {
+export function areFew(stretches: readonly Stretch[], { marks }: DetailLimits): boolean {
   return stretches.reduce((sum, { from, to }) => sum + to - from, 0) <= marks;
 }
 
-export function paintMarks(sheet: Sheet, scene: Scene, stretches: readonly Stretch[]): readonly DrawnMark[] {
+export function paintMarks(sheet: Sheet, scene: DiagramScene, stretches: readonly Stretch[]): readonly DrawnMark[] {
   const { columns } = scene.history;
   const { view, plot } = sheet;
   return stretches.flatMap(({ line, from, to }) => {
@@ -54,8 +54,8 @@ export function paintMarks(sheet: Sheet, scene: Scene, stretches: readonly Stret
 /** Labels notes next to their marks, if earlier labels leave room. */
 function paintLabels(
   sheet: Sheet,
-  { history: { columns }, names, reach }: Scene,
-  placed: readonly Placed[],
+  { history: { columns }, names, reach }: DiagramScene,
+  placed: readonly PlacedLabel[],
   line: number,
 ): void {
   const { plot, down, view } = sheet;
@@ -87,7 +87,7 @@ function withoutName(label: string, name: string): string {
 }
 
 /** Draws bars for the number of events within a few pixels, and marks for prominent ones. */
-export function paintBars(sheet: Sheet, scene: Scene, stretches: readonly Stretch[]): readonly DrawnMark[] {
+export function paintBars(sheet: Sheet, scene: DiagramScene, stretches: readonly Stretch[]): readonly DrawnMark[] {
   const { columns } = scene.history;
   const counted = stretches.map((stretch) => ({ ...stretch, bars: computeBars(sheet, columns, stretch) }));
   const most = Math.max(1, ...counted.flatMap(({ bars }) => bars.map(({ count }) => count)));
@@ -132,7 +132,7 @@ function computeBars(sheet: Sheet, columns: Columns, { line, from, to }: Stretch
 /** Draws at most one mark per few bars, and only considers the first events of a crowded bar. */
 function paintOutstanding(
   sheet: Sheet,
-  { history: { columns }, reach }: Scene,
+  { history: { columns }, reach }: DiagramScene,
   { line }: Stretch,
   bars: readonly Bar[],
 ): readonly DrawnMark[] {

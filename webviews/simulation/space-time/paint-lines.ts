@@ -5,7 +5,7 @@
 import { styleOfRole, type RoleStyle } from '../roles.ts';
 import type { Reach } from './causality.ts';
 import type { Stroke } from './pen.ts';
-import { FAINT, type Scene } from './scene.ts';
+import { FAINT, type DiagramScene } from './scene.ts';
 import { TEXT_HEIGHT, type Sheet, type Spot } from './sheet.ts';
 import { spansBetween, type RoleSpan, type StatusSpan } from './spans.ts';
 import { acrossOf, alongOf, spanOf } from './viewport.ts';
@@ -22,7 +22,7 @@ const HALO = 9;
 /** The distance between the line and its text. */
 const ASIDE = 10;
 
-export function paintLines(sheet: Sheet, scene: Scene): void {
+export function paintLines(sheet: Sheet, scene: DiagramScene): void {
   const { history, view, names } = scene;
   const { columns, spans } = history;
   const { from, to } = spanOf(view);
@@ -38,7 +38,7 @@ export function paintLines(sheet: Sheet, scene: Scene): void {
 }
 
 /** The past is a solid strip next to the line that ends at a bar; the future is two dashed ones that begin at a bar. */
-function paintHalo(sheet: Sheet, { history, view }: Scene, { past, future }: Reach, line: number): void {
+function paintHalo(sheet: Sheet, { history, view }: DiagramScene, { past, future }: Reach, line: number): void {
   const { columns } = history;
   const events = columns.lines[line]!;
   const across = acrossOf(view, line);

@@ -5,7 +5,7 @@ import { arrowOf, toPoint, type MessageArrow } from './arrows.ts';
 import { relationTo } from './causality.ts';
 import { NONE } from './columns.ts';
 import type { Ink } from './pen.ts';
-import { FAINT, type Scene } from './scene.ts';
+import { FAINT, type DiagramScene } from './scene.ts';
 import { TEXT_HEIGHT, type Sheet, type Spot } from './sheet.ts';
 import { spanOf } from './viewport.ts';
 
@@ -34,7 +34,7 @@ interface Batch {
 }
 
 /** The messages in flight within the plot; none if there are too many. */
-export function arrowsIn({ history, view, present, limits }: Scene): readonly MessageArrow[] {
+export function arrowsIn({ history, view, present, limits }: DiagramScene): readonly MessageArrow[] {
   const { from, to } = spanOf(view);
   const arrows: MessageArrow[] = [];
   const complete = history.flights.between(from, to, (send) => {
@@ -44,7 +44,7 @@ export function arrowsIn({ history, view, present, limits }: Scene): readonly Me
   return complete ? arrows : [];
 }
 
-export function paintMessages(sheet: Sheet, scene: Scene, arrows: readonly MessageArrow[]): void {
+export function paintMessages(sheet: Sheet, scene: DiagramScene, arrows: readonly MessageArrow[]): void {
   const { columns } = scene.history;
   const batches = new Map<string, Batch>();
   const crosses: { readonly at: MessageArrow['to']; readonly alpha: number }[] = [];
@@ -69,7 +69,7 @@ export function paintMessages(sheet: Sheet, scene: Scene, arrows: readonly Messa
 }
 
 /** A message belongs to the past if its delivery does, and to the future if its sending does. */
-function strengthOf({ history: { columns }, reach }: Scene, send: number): number {
+function strengthOf({ history: { columns }, reach }: DiagramScene, send: number): number {
   if (reach === null) return 1;
   const sent = relationTo(reach, columns, columns.originOf(send));
   if (sent === 'future' || sent === 'self') return 1;
@@ -96,7 +96,7 @@ function addHead(arrow: MessageArrow, heads: number[]): void {
 }
 
 /** Labels arrows if there is room. */
-export function paintTypes(sheet: Sheet, scene: Scene, arrows: readonly MessageArrow[]): void {
+export function paintTypes(sheet: Sheet, scene: DiagramScene, arrows: readonly MessageArrow[]): void {
   if (arrows.length > MAX_LABELS) return;
   for (const { send, from, to } of arrows) {
     const [start, end] = [sheet.point(...from), sheet.point(...to)];

@@ -5,7 +5,7 @@ import { paintCuts } from './paint-cuts.ts';
 import { paintLines } from './paint-lines.ts';
 import { arrowsIn, paintMessages, paintTypes } from './paint-messages.ts';
 import type { Ink, Pen } from './pen.ts';
-import type { Drawn, DrawnMark, Scene } from './scene.ts';
+import type { DrawnItems, DrawnMark, DiagramScene } from './scene.ts';
 import { Sheet, TEXT_HEIGHT, type Spot } from './sheet.ts';
 import { acrossOf, alongOf, ticksOf } from './viewport.ts';
 
@@ -16,7 +16,7 @@ const BESIDE_RING = 12;
 /** The distance from a moment's line to its label. */
 const BESIDE_MOMENT = 5;
 
-export function paint(pen: Pen, scene: Scene): Drawn {
+export function paint(pen: Pen, scene: DiagramScene): DrawnItems {
   const sheet = new Sheet(pen, scene);
   const { plot } = sheet;
   const stretches = stretchesIn(scene);
@@ -41,7 +41,7 @@ export function paint(pen: Pen, scene: Scene): Drawn {
 }
 
 /** Rings around the selected event and the one under the pointer. */
-function paintRings(sheet: Sheet, scene: Scene, marks: readonly DrawnMark[]): void {
+function paintRings(sheet: Sheet, scene: DiagramScene, marks: readonly DrawnMark[]): void {
   const { selected, hovered } = scene;
   const ring = (id: number, ink: Ink): void =>
     sheet.shape('ring', marks.find((mark) => mark.id === id) ?? sheet.point(...placeOfEvent(scene, id)), ink);
@@ -50,7 +50,7 @@ function paintRings(sheet: Sheet, scene: Scene, marks: readonly DrawnMark[]): vo
 }
 
 /** A ring around each event that shows a violation, and its value beside it. */
-function paintStories(sheet: Sheet, { violations, view }: Scene): void {
+function paintStories(sheet: Sheet, { violations, view }: DiagramScene): void {
   for (const { time, node, value = '' } of violations.flatMap(({ story }) => story?.events ?? [])) {
     const along = alongOf(view, time);
     if (!isInPlot(sheet, along)) continue;
@@ -66,7 +66,7 @@ function paintStories(sheet: Sheet, { violations, view }: Scene): void {
 
 /** The coordinates of an event: on its line, or where its message was lost. */
 export function placeOfEvent(
-  { history: { columns }, view, present }: Scene,
+  { history: { columns }, view, present }: DiagramScene,
   id: number,
 ): readonly [along: number, across: number] {
   if (columns.wayOf(id) === 'lost' && columns.causeOf(id) >= 0)
@@ -75,7 +75,7 @@ export function placeOfEvent(
 }
 
 /** Draws the names of the lines and the times, and keeps other labels away from them. */
-function paintFrame(sheet: Sheet, { names }: Scene): void {
+function paintFrame(sheet: Sheet, { names }: DiagramScene): void {
   const { plot, view, down } = sheet;
   const breadth = plot.across + plot.breadth;
   sheet.box(0, 0, sheet.last, breadth, { fill: { ink: 'surface' } });
@@ -102,14 +102,14 @@ function paintName(sheet: Sheet, name: string, across: number): void {
 }
 
 /** A dashed line across all lines, with a flag in the frame. */
-function paintBookmarks(sheet: Sheet, { bookmarks, view }: Scene): void {
+function paintBookmarks(sheet: Sheet, { bookmarks, view }: DiagramScene): void {
   const alongs = bookmarks.map((time) => alongOf(view, time)).filter((along) => isInPlot(sheet, along));
   sheet.moments(alongs, { ink: 'purple', dash: [5, 4] });
   for (const along of alongs) sheet.box(along, sheet.plot.across - 9, 7, 8, { fill: { ink: 'purple' } });
 }
 
 /** A line across all lines with a cross in the frame, and the violated property next to it if there is room. */
-function paintViolations(sheet: Sheet, { violations, view }: Scene): void {
+function paintViolations(sheet: Sheet, { violations, view }: DiagramScene): void {
   const { plot, down } = sheet;
   for (const { time, title } of violations) {
     const along = alongOf(view, time);
@@ -122,7 +122,7 @@ function paintViolations(sheet: Sheet, { violations, view }: Scene): void {
 }
 
 /** The panel's current moment. Labels that begin at this moment are after its line, so its own is before it. */
-function paintNow(sheet: Sheet, { now, view }: Scene): void {
+function paintNow(sheet: Sheet, { now, view }: DiagramScene): void {
   const { across } = sheet.plot;
   const along = alongOf(view, now);
   if (!isInPlot(sheet, Math.round(along))) return;

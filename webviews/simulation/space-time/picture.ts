@@ -1,16 +1,16 @@
 /** Pictures of the diagram, as SVG and as PNG. */
-import type { Picture } from '../../../src/shared/contract/simulation/space-time.ts';
+import type { SavedPicture } from '../../../src/shared/contract/simulation/space-time.ts';
 import { formatMoment } from '../time.ts';
 import { CanvasPen } from './canvas-pen.ts';
 import type { Columns } from './columns.ts';
 import { paint } from './painter.ts';
 import type { Palette } from './pen.ts';
-import { OF_SCREEN, type Limits, type Scene } from './scene.ts';
+import { OF_SCREEN, type DetailLimits, type DiagramScene } from './scene.ts';
 import { SvgPen } from './svg-pen.ts';
 import { plotOf, timeAt, type Viewport } from './viewport.ts';
 
 /** A picture is drawn only once, so it may contain more than the screen. */
-const OF_PICTURE: Limits = { marks: 6_000, arrows: 6_000 };
+const OF_PICTURE: DetailLimits = { marks: 6_000, arrows: 6_000 };
 
 /** The longest side in pixels. Beyond that, canvases and image viewers reach their limits. */
 const LONGEST = 12_000;
@@ -18,14 +18,14 @@ const LONGEST = 12_000;
 /** Screen pixels per pixel of the diagram. */
 const SHARPNESS = 2;
 
-export interface Section {
+export interface DiagramSection {
   readonly view: Viewport;
   /** Says what was left out; null if nothing was. */
   readonly remark: string | null;
 }
 
 /** The run from its start, at the scale of the screen, as far as it fits into a picture. */
-export function wholeRun(columns: Columns, view: Viewport, until: number): Section {
+export function wholeRun(columns: Columns, view: Viewport, until: number): DiagramSection {
   const { along, length } = plotOf(view);
   const start = -14 / view.scale;
   const [end, most] = [until + 14 / view.scale, (LONGEST - along) / view.scale];
@@ -44,14 +44,14 @@ export function wholeRun(columns: Columns, view: Viewport, until: number): Secti
  * Draws the diagram as an SVG.
  * @param scene with the part of the run to draw
  */
-export function renderSvg(scene: Scene, palette: Palette, title: string): string {
+export function renderSvg(scene: DiagramScene, palette: Palette, title: string): string {
   const pen = new SvgPen(palette);
   paint(pen, forPicture(scene));
   return pen.finish(scene.view.width, scene.view.height, title);
 }
 
 /** @throws Error if the browser can't create such a large picture */
-async function renderPng(scene: Scene, palette: Palette): Promise<string> {
+async function renderPng(scene: DiagramScene, palette: Palette): Promise<string> {
   const { width, height } = scene.view;
   const ratio = Math.max(width, height) * SHARPNESS > LONGEST ? 1 : SHARPNESS;
   const canvas = new OffscreenCanvas(Math.ceil(width * ratio), Math.ceil(height * ratio));
@@ -65,16 +65,16 @@ async function renderPng(scene: Scene, palette: Palette): Promise<string> {
 }
 
 export async function renderPicture(
-  format: Picture['format'],
-  scene: Scene,
+  format: SavedPicture['format'],
+  scene: DiagramScene,
   palette: Palette,
   title: string,
-): Promise<Picture> {
+): Promise<SavedPicture> {
   return { format, data: format === 'svg' ? renderSvg(scene, palette, title) : await renderPng(scene, palette) };
 }
 
 /** Removes the pointer's highlight. Parts shown as bars on the screen stay bars. */
-function forPicture(scene: Scene): Scene {
+function forPicture(scene: DiagramScene): DiagramScene {
   const { view, history } = scene;
   const { along, length } = plotOf(view);
   const shown = history.columns.lines.reduce(

@@ -9,7 +9,7 @@ import type { Columns } from './columns.ts';
 const ALONG = 11;
 const ASIDE = 13;
 
-export interface Placed {
+export interface PlacedLabel {
   readonly id: number;
   /** Distance from the line. */
   readonly aside: number;
@@ -29,12 +29,12 @@ export function placeMarks(
   to: number,
   along: (time: number) => number,
   room: number,
-): readonly Placed[] {
+): readonly PlacedLabel[] {
   const events = columns.lines[line]!;
   const slots = Math.max(1, 1 + Math.floor(room / ASIDE));
   /** The end of the occupied part of each slot. */
   const taken = new Float64Array(slots).fill(-Infinity);
-  const placed: Placed[] = [];
+  const placed: PlacedLabel[] = [];
   for (let index = from; index < to; index++) {
     const id = events.at(index);
     const { way } = MARKS[columns.markOf(id)]!;

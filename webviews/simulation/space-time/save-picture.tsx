@@ -7,7 +7,7 @@ import { Dialog } from '../../kit/controls/dialog.tsx';
 import { Choice } from '../export.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import type { Diagram } from './diagram.ts';
-import { renderPicture, wholeRun, type Section } from './picture.ts';
+import { renderPicture, wholeRun, type DiagramSection } from './picture.ts';
 
 const FORMATS: Readonly<Record<PictureFormat, { readonly name: string; readonly purpose: string }>> = {
   svg: { name: 'SVG', purpose: 'Sharp at every size, with searchable text. For documents and slides.' },
@@ -27,7 +27,7 @@ export function SavePicture({ model, diagram, host, onClose }: SavePictureProps)
   const [whole, setWhole] = useState(false);
   const { title } = model.view.value;
   const all = wholeRun(model.history.history.columns, diagram.view.value, diagram.until);
-  const section: Section = whole ? all : { view: diagram.view.value, remark: null };
+  const section: DiagramSection = whole ? all : { view: diagram.view.value, remark: null };
   const save = async (): Promise<void> => {
     onClose();
     try {

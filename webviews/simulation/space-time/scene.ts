@@ -1,24 +1,24 @@
 /** The input for drawing, and the positions of the drawn items. */
 import type { SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import type { Ruler } from '../../kit/pictures/text.ts';
-import type { Mark } from './vocabulary.ts';
+import type { MessageMark } from './vocabulary.ts';
 import type { MessageArrow } from './arrows.ts';
 import type { Reach } from './causality.ts';
-import type { History } from './history.ts';
+import type { DiagramHistory } from './history.ts';
 import type { CutSpan } from './spans.ts';
 import type { Viewport } from './viewport.ts';
 
 /** How many items to draw individually before they are combined. The screen must be drawn within a frame. */
-export interface Limits {
+export interface DetailLimits {
   readonly marks: number;
   readonly arrows: number;
 }
 
-export const OF_SCREEN: Limits = { marks: 1_500, arrows: 1_600 };
+export const OF_SCREEN: DetailLimits = { marks: 1_500, arrows: 1_600 };
 
-export interface Scene {
-  readonly limits: Limits;
-  readonly history: History;
+export interface DiagramScene {
+  readonly limits: DetailLimits;
+  readonly history: DiagramHistory;
   readonly view: Viewport;
   readonly ruler: Ruler;
   /** The nodes' names, in the order of their lines. */
@@ -36,7 +36,7 @@ export interface Scene {
   readonly hovered: number | null;
   /** The past and the future of the selected event, if they are highlighted. */
   readonly reach: Reach | null;
-  markOf(type: string): Mark;
+  markOf(type: string): MessageMark;
   /** A cut's label, and the connected groups that it leaves; null if there are none. */
   describeCut(span: CutSpan): { readonly label: string; readonly groups: readonly (readonly number[])[] | null };
 }
@@ -49,7 +49,7 @@ export interface DrawnMark {
 }
 
 /** The positions of all drawn items, to find the one under the pointer. */
-export interface Drawn {
+export interface DrawnItems {
   readonly marks: readonly DrawnMark[];
   readonly arrows: readonly MessageArrow[];
   /** Whether the events are few enough to get individual marks. */

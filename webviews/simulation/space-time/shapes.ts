@@ -1,12 +1,12 @@
 /** The outlines of marks around the origin, as SVG paths, which canvases accept as well. */
 
-export interface Outline {
+export interface MarkOutline {
   readonly path: string;
   readonly filled: boolean;
 }
 
-const filled = (path: string): Outline => ({ path, filled: true });
-const drawn = (path: string): Outline => ({ path, filled: false });
+const filled = (path: string): MarkOutline => ({ path, filled: true });
+const drawn = (path: string): MarkOutline => ({ path, filled: false });
 
 export const OUTLINES = {
   dot: filled('M-2.6 0A2.6 2.6 0 1 0 2.6 0A2.6 2.6 0 1 0 -2.6 0Z'),
@@ -23,7 +23,7 @@ export const OUTLINES = {
   disk: drawn('M-4 -4L4 -4L4 4L-4 4ZM-2 4L-2 1L2 1L2 4'),
 };
 
-export type Shape = keyof typeof OUTLINES;
+export type MarkShape = keyof typeof OUTLINES;
 
 /** Line width of outlined marks. */
 export const OUTLINE_WIDTH = 1.6;

@@ -3,9 +3,9 @@ import type { Point, Rect } from '../../kit/pictures/geometry.ts';
 import { placeLabel } from '../../kit/pictures/labels.ts';
 import { FONTS, truncate, type Ruler } from '../../kit/pictures/text.ts';
 import type { Ink, Paint, Pen, Stroke, TextStyle } from './pen.ts';
-import type { Scene } from './scene.ts';
-import { OUTLINE_WIDTH, OUTLINES, type Shape } from './shapes.ts';
-import { alongOf, plotOf, pointOf, type Plot, type Viewport } from './viewport.ts';
+import type { DiagramScene } from './scene.ts';
+import { OUTLINE_WIDTH, OUTLINES, type MarkShape } from './shapes.ts';
+import { alongOf, plotOf, pointOf, type DiagramArea, type Viewport } from './viewport.ts';
 
 export const TEXT_HEIGHT = FONTS.small.size;
 /** The distance from the top of a text to its baseline. */
@@ -21,7 +21,7 @@ export interface Spot extends Point {
 
 export class Sheet {
   readonly view: Viewport;
-  readonly plot: Plot;
+  readonly plot: DiagramArea;
   /** The ends of the plot along time. */
   readonly first: number;
   readonly last: number;
@@ -32,7 +32,7 @@ export class Sheet {
   private readonly ruler: Ruler;
   private readonly labels: Parameters<Pen['text']>[] = [];
 
-  constructor(pen: Pen, { view, ruler }: Scene) {
+  constructor(pen: Pen, { view, ruler }: DiagramScene) {
     this.pen = pen;
     this.ruler = ruler;
     this.view = view;
@@ -92,7 +92,7 @@ export class Sheet {
     this.figures([along, across, end, across, end, far, along, far], 4, paint);
   }
 
-  shape(shape: Shape, at: Point, ink: Ink, alpha = 1): void {
+  shape(shape: MarkShape, at: Point, ink: Ink, alpha = 1): void {
     const { path, filled } = OUTLINES[shape];
     this.pen.symbol(path, at, filled ? { fill: { ink, alpha } } : { stroke: { ink, alpha, width: OUTLINE_WIDTH } });
   }

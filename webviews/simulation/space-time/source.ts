@@ -1,7 +1,7 @@
 /** Loads the events of the current branch page by page. As the run grows, it only loads new ones. */
 import { signal, type Signal } from '@preact/signals';
 import type { SpaceTimePage, SpaceTimeRequest } from '../../../src/shared/contract/simulation/space-time.ts';
-import { History } from './history.ts';
+import { DiagramHistory } from './history.ts';
 
 /** The number of events per page. Both sides can handle this many within a frame. */
 const PAGE = 2_000;
@@ -23,7 +23,7 @@ export class HistorySource {
   readonly revision: Signal<number> = signal(0);
   /** Whether loading has failed. It is tried again on the next request. */
   readonly failed: Signal<boolean> = signal(false);
-  history = new History(0);
+  history = new DiagramHistory(0);
   private readonly load: (request: SpaceTimeRequest) => Promise<SpaceTimePage>;
   private wanted: Wanted = { nodes: 0, branch: 0, length: 0 };
   private busy = false;
@@ -38,7 +38,7 @@ export class HistorySource {
 
   /** Discards everything, because another branch or run is shown. */
   clear(): void {
-    this.history = new History(this.wanted.nodes);
+    this.history = new DiagramHistory(this.wanted.nodes);
     this.revision.value += 1;
   }
 

@@ -5,21 +5,21 @@ import { MARKS } from './marks.ts';
 import { bisect } from './numbers.ts';
 
 /** A span of virtual time; `to` is infinity while it lasts. */
-export interface Span {
+export interface TimeSpan {
   readonly from: number;
   to: number;
 }
 
-export interface StatusSpan extends Span {
+export interface StatusSpan extends TimeSpan {
   readonly status: 'crashed' | 'paused';
 }
 
-export interface RoleSpan extends Span {
+export interface RoleSpan extends TimeSpan {
   readonly role: string;
   readonly badge: string;
 }
 
-export interface CutSpan extends Span {
+export interface CutSpan extends TimeSpan {
   readonly links: readonly { readonly from: number; readonly to: number }[];
 }
 
@@ -73,13 +73,13 @@ export class Spans {
 }
 
 /** The spans of a list that overlap with a time range. */
-export function spansBetween<S extends Span>(spans: readonly S[], from: number, to: number): readonly S[] {
+export function spansBetween<S extends TimeSpan>(spans: readonly S[], from: number, to: number): readonly S[] {
   const first = bisect(0, spans.length, (position) => spans[position]!.to > from);
   const last = bisect(first, spans.length, (position) => spans[position]!.from > to);
   return spans.slice(first, last);
 }
 
-function end(spans: readonly Span[], time: number): void {
+function end(spans: readonly TimeSpan[], time: number): void {
   const last = spans.at(-1);
   if (last?.to === Infinity) last.to = time;
 }

@@ -6,10 +6,10 @@ import { roundStep, listTicks } from '../../../src/shared/contract/charts/ticks.
 import type { Micros } from '../time.ts';
 
 /** Whether time runs down the page or to the right. */
-export type Orientation = 'down' | 'right';
+export type TimeDirection = 'down' | 'right';
 
 export interface Viewport {
-  readonly orientation: Orientation;
+  readonly orientation: TimeDirection;
   readonly width: number;
   readonly height: number;
   /** The number of lines. */
@@ -21,7 +21,7 @@ export interface Viewport {
 }
 
 /** The part of the picture without the names of lines and the labels of times. */
-export interface Plot {
+export interface DiagramArea {
   readonly along: number;
   readonly length: number;
   readonly across: number;
@@ -31,7 +31,7 @@ export interface Plot {
 }
 
 /** Space for the names of lines before the plot, and for times next to it. */
-const ROOM: Readonly<Record<Orientation, { readonly names: number; readonly times: number }>> = {
+const ROOM: Readonly<Record<TimeDirection, { readonly names: number; readonly times: number }>> = {
   down: { names: 24, times: 52 },
   right: { names: 66, times: 22 },
 };
@@ -45,14 +45,14 @@ export const LARGEST_SCALE = 4;
 const WIDEST_GAP = 200;
 
 /** Every point of a picture asks for the same plot. */
-let latest: { readonly view: Viewport; readonly plot: Plot } | null = null;
+let latest: { readonly view: Viewport; readonly plot: DiagramArea } | null = null;
 
-export function plotOf(view: Viewport): Plot {
+export function plotOf(view: Viewport): DiagramArea {
   if (latest?.view !== view) latest = { view, plot: measurePlot(view) };
   return latest.plot;
 }
 
-function measurePlot({ orientation, width, height, lines }: Viewport): Plot {
+function measurePlot({ orientation, width, height, lines }: Viewport): DiagramArea {
   const { names, times } = ROOM[orientation];
   const [length, breadth] = orientation === 'down' ? [height, width] : [width, height];
   const inner = Math.max(1, breadth - times);

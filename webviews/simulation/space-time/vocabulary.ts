@@ -4,15 +4,15 @@ import type { SimulationView } from '../../../src/shared/contract/simulation/sim
 
 const MESSAGE_INKS = ['blue', 'amber', 'purple', 'green'] as const;
 
-export interface Mark {
+export interface MessageMark {
   readonly ink: (typeof MESSAGE_INKS)[number];
   /** Whether the mark is hollow. Those of answers are, so they differ from requests in more than color. */
   readonly hollow: boolean;
 }
 
 /** Gives each message type a mark when it first appears. A request and its answer have the same color. */
-export class Marks {
-  private readonly marks = new Map<string, Mark>();
+export class MessageMarks {
+  private readonly marks = new Map<string, MessageMark>();
   /** The requests, in the order in which they or their answers appeared. */
   private readonly exchanges: string[] = [];
   private readonly answers: () => SimulationView['answers'];
@@ -25,7 +25,7 @@ export class Marks {
     for (const type of seen.peek()) this.of(type);
   }
 
-  of(type: string): Mark {
+  of(type: string): MessageMark {
     const known = this.marks.get(type);
     if (known !== undefined) return known;
     const seen = this.seen.peek();

@@ -10,7 +10,7 @@ import type {
 } from '../../../src/shared/contract/simulation/exploration.ts';
 import type { SimulationContract, SimulationView } from '../../../src/shared/contract/simulation/simulation.ts';
 import type { Panel } from '../../kit/panel/panel.tsx';
-import type { Draft, Texts } from '../model/drafts.ts';
+import type { FormDraft, Texts } from '../model/drafts.ts';
 import { validateFieldText, parseFieldValue, formatFieldValue } from '../parameters/parameter-field.tsx';
 import type { RequestQueue } from '../model/requests.ts';
 
@@ -37,13 +37,13 @@ export class TimingModel {
   readonly isLogarithmic: Signal<boolean> = signal(false);
   private readonly panel: Panel<SimulationContract>;
   private readonly queue: RequestQueue;
-  private readonly draft: Draft;
+  private readonly draft: FormDraft;
 
   constructor(
     view: ReadonlySignal<SimulationView>,
     panel: Panel<SimulationContract>,
     queue: RequestQueue,
-    draft: Draft,
+    draft: FormDraft,
   ) {
     this.job = computed(() => view.value.exploration);
     this.panel = panel;

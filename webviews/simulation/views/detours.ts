@@ -1,5 +1,5 @@
 /** Leads an arrow through the gutters of a grid where a straight one would cross a card, or be too short to be seen. */
-import { listLegs, measureLine, type Line } from '../../kit/pictures/arrows.ts';
+import { listLegs, measureLine, type ArrowLine } from '../../kit/pictures/arrows.ts';
 import {
   centerOf,
   crossProduct,
@@ -22,35 +22,41 @@ const PORT = { request: 0.36, answer: 0.24 };
 /** The penalties for a route's flaws. Each is the number of pixels of extra length that would be equally bad. */
 const COST = { crossing: 2000, arrow: 150, corner: 20, tightness: 40 };
 
-export type Role = keyof typeof PORT;
+export type PortRole = keyof typeof PORT;
 
 interface Obstacles {
   readonly cards: readonly Rect[];
   /** The straight ways of the picture's arrows. */
-  readonly arrows: readonly Line[];
+  readonly arrows: readonly ArrowLine[];
   readonly room: Size;
 }
 
-const separates = ({ start, end }: Line, other: Line): boolean =>
+const separates = ({ start, end }: ArrowLine, other: ArrowLine): boolean =>
   crossProduct(start, end, other.start) * crossProduct(start, end, other.end) < 0;
 
-export function leadAround(straight: Line, from: Rect, to: Rect, { cards, arrows, room }: Obstacles, role: Role): Line {
+export function leadAround(
+  straight: ArrowLine,
+  from: Rect,
+  to: Rect,
+  { cards, arrows, room }: Obstacles,
+  role: PortRole,
+): ArrowLine {
   // The cards around an end, or inside it, are not in the way.
   const others = cards.filter((card) => !overlaps(card, from, -1) && !overlaps(card, to, -1));
-  const countCrossings = (line: Line): number =>
+  const countCrossings = (line: ArrowLine): number =>
     others.filter((card) =>
       listLegs(line).some(({ start, end }) => clipSegment(card, start, end, line.corners ? 0 : -GRAZE)),
     ).length;
   const isVisible = from.y !== to.y || measureLine(straight) >= SHORTEST_STRAIGHT;
   if (isVisible && countCrossings(straight) === 0) return straight;
-  const isInside = ({ corners = [] }: Line): boolean =>
+  const isInside = ({ corners = [] }: ArrowLine): boolean =>
     corners.every(({ x, y }) => x >= -GRAZE && x <= room.width + GRAZE && y >= 0 && y <= room.height);
   const options = CLEARANCES[role].flatMap((clearance, tightness) =>
     listDetours(from, to, others, clearance, PORT[role])
       .filter(isInside)
       .map((line) => ({ line, tightness })),
   );
-  const countArrows = (line: Line): number =>
+  const countArrows = (line: ArrowLine): number =>
     arrows.filter((arrow) => listLegs(line).some((leg) => separates(leg, arrow) && separates(arrow, leg))).length;
   const best = findCheapest(
     [...(isVisible ? [{ line: straight, tightness: 0 }] : []), ...options],
@@ -65,7 +71,7 @@ export function leadAround(straight: Line, from: Rect, to: Rect, { cards, arrows
 }
 
 /** Within a row, a detour runs below or above it. Between rows, it runs along the side of a card in between. */
-function listDetours(from: Rect, to: Rect, others: readonly Rect[], clearance: number, port: number): Line[] {
+function listDetours(from: Rect, to: Rect, others: readonly Rect[], clearance: number, port: number): ArrowLine[] {
   const toward = Math.sign(centerOf(to).x - centerOf(from).x);
   const [startX, endX] = [
     centerOf(from).x + (toward || 1) * port * from.width,
@@ -73,7 +79,7 @@ function listDetours(from: Rect, to: Rect, others: readonly Rect[], clearance: n
   ];
   const outside = ({ y, height }: Rect, side: number, distance: number): number =>
     side > 0 ? y + height + distance : y - distance;
-  const join = (leaving: number, entering: number, channel?: number): Line => {
+  const join = (leaving: number, entering: number, channel?: number): ArrowLine => {
     const [out, into] = [outside(from, leaving, clearance), outside(to, entering, clearance)];
     const between = channel === undefined ? [] : [out, into].map((y) => ({ x: channel, y }));
     return {

@@ -9,7 +9,7 @@ import {
   buildSelector,
   readTarget,
   TARGET_SELECTOR,
-  type Target,
+  type ClickTarget,
   type TargetMenu,
   type Touch,
 } from './targets.ts';
@@ -19,7 +19,7 @@ const RELIST_MS = 120;
 
 interface Listed {
   readonly selector: string;
-  readonly target: Target;
+  readonly target: ClickTarget;
   readonly label: string;
   readonly description: string | undefined;
   readonly isDrawn: boolean;
@@ -33,7 +33,7 @@ const isSameEntry = (one: Listed, other: Listed): boolean =>
 interface TargetBarProps {
   readonly frame: { readonly current: HTMLElement | null };
   readonly touch: Touch;
-  readonly onOpen: (selector: string, target: Target, x: number, y: number) => void;
+  readonly onOpen: (selector: string, target: ClickTarget, x: number, y: number) => void;
 }
 
 /** A button shows only while it has the focus, and marks its element. */
@@ -154,7 +154,7 @@ function listTargets(picture: Element, { buildMenu, requiredTargets, marked = []
   const listed = new Map<string, Listed>();
   const list = (
     selector: string,
-    target: Target,
+    target: ClickTarget,
     { label, description, actsAtOnce }: TargetMenu,
     isDrawn: boolean,
   ): void =>

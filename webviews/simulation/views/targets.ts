@@ -5,17 +5,17 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { Action } from '../../../src/shared/contract/simulation/simulation.ts';
 import type { MenuItem } from '../../kit/controls/menu.tsx';
-import type { Gap, Network } from '../faults/partitions.ts';
+import type { PartitionGap, Network } from '../faults/partitions.ts';
 
 /**
  * A zone is an availability zone of an architecture. A gap is the space between two nodes, where scissors cut the
  * network.
  */
-export type Target =
+export type ClickTarget =
   | { readonly kind: 'node'; readonly id: number }
   | { readonly kind: 'message'; readonly id: number }
   | { readonly kind: 'zone'; readonly id: number }
-  | ({ readonly kind: 'gap' } & Gap);
+  | ({ readonly kind: 'gap' } & PartitionGap);
 
 /** A menu item that carries its action, so that an experiment's “Show me” can find the item and point at it. */
 export type ActionItem = MenuItem & { readonly action?: Action };
@@ -42,7 +42,7 @@ export interface Faults {
  * cut these nodes off.
  */
 export interface AwaitedTarget {
-  readonly kind: Target['kind'];
+  readonly kind: ClickTarget['kind'];
   /**
    * The IDs of the nodes or messages. For a gap, they are the nodes on one side of the partition to create, and an
    * empty list means the button that heals the current partition.
@@ -52,7 +52,7 @@ export interface AwaitedTarget {
   readonly label?: string;
 }
 
-export function isAwaited(target: Target, awaited: AwaitedTarget | undefined, isOn = false): boolean {
+export function isAwaited(target: ClickTarget, awaited: AwaitedTarget | undefined, isOn = false): boolean {
   if (target.kind !== awaited?.kind) return false;
   if (target.kind !== 'gap') return awaited.ids.includes(target.id);
   if (awaited.ids.length === 0) return isOn;
@@ -72,7 +72,7 @@ export function buildSelector(element: Element): string {
 /** The `data-gap` value of the gap between two sides. Each side lists its nearest node first. */
 export const encodeGap = (near: readonly number[], far: readonly number[]): string => `${near.join()}|${far.join()}`;
 
-export function readTarget(element: Element): Target {
+export function readTarget(element: Element): ClickTarget {
   const { node, zone, message, gap } = (element as HTMLElement | SVGElement).dataset;
   if (zone !== undefined) return { kind: 'zone', id: Number(zone) };
   if (gap === undefined)
@@ -111,9 +111,9 @@ export function isSameAction(one: Action, other: Action): boolean {
 /** Connects a picture's targets to the player, which decides what a click on each of them offers. */
 export interface Touch {
   /** Returns the target's menu, or undefined if a click on it offers nothing. */
-  buildMenu(target: Target): TargetMenu | undefined;
+  buildMenu(target: ClickTarget): TargetMenu | undefined;
   /** These targets must stay reachable, so each gets a visible button while the view doesn't draw it. */
-  readonly requiredTargets: readonly Exclude<Target, { readonly kind: 'gap' }>[];
+  readonly requiredTargets: readonly Exclude<ClickTarget, { readonly kind: 'gap' }>[];
   /** Lets the view inject faults. It is undefined while the player offers no faults. */
   readonly faults?: Faults | undefined;
   /** The nodes at which an experiment has shown its result. */
@@ -122,5 +122,5 @@ export interface Touch {
   /** The click that “Show me” is about to make. */
   readonly pointedAt?: Action | null;
   readonly isPlaying?: ReadonlySignal<boolean>;
-  onOpen(target: Target): void;
+  onOpen(target: ClickTarget): void;
 }

@@ -8,7 +8,7 @@ import { Menu, type MenuEnd } from '../../kit/controls/menu.tsx';
 import { toLocal } from '../../kit/pictures/scale.ts';
 import type { PictureProps, ViewProps } from './props.ts';
 import { TargetBar } from './target-bar.tsx';
-import { findClickedElement, buildSelector, readTarget, type Target, type TargetMenu } from './targets.ts';
+import { findClickedElement, buildSelector, readTarget, type ClickTarget, type TargetMenu } from './targets.ts';
 
 interface OpenMenu extends TargetMenu {
   readonly selector: string;
@@ -33,7 +33,7 @@ export function makeTouchable<View>(
 export function Touchable({ label, touch, children }: TouchableProps) {
   const frame = useRef<HTMLDivElement>(null);
   const [menu, setMenu] = useState<OpenMenu | null>(null);
-  const openMenu = (selector: string, target: Target, x: number, y: number): void => {
+  const openMenu = (selector: string, target: ClickTarget, x: number, y: number): void => {
     const targetMenu = touch?.buildMenu(target);
     if (!targetMenu) return;
     touch?.onOpen(target);

@@ -3,14 +3,14 @@ import type { SimulationView } from '../../../src/shared/contract/simulation/sim
 import type { SimulationModel } from '../model/model.ts';
 
 type Violated = SimulationView['violations'][number];
-export type Story = NonNullable<Violated['story']>;
+export type ViolationStory = NonNullable<Violated['story']>;
 
 /** The failure that the player has as its headline, where no scene, simulator or search has one of its own. */
 export function findHeadlineFailure({ scene, play, intro, violations }: SimulationView): Violated | undefined {
   return scene?.goal || play?.simulator || intro ? undefined : violations.find(({ story }) => story);
 }
 
-export function ToldEvents({ model, story }: { readonly model: SimulationModel; readonly story: Story }) {
+export function ToldEvents({ model, story }: { readonly model: SimulationModel; readonly story: ViolationStory }) {
   const { step: shown } = model.view.value.cursor;
   return (
     <ol class="story">

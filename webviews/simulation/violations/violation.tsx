@@ -7,7 +7,7 @@ import { WithCode } from '../../kit/text/with-code.tsx';
 import type { SimulationModel } from '../model/model.ts';
 import { CodeLink } from '../scene/code-notice.tsx';
 import { isViolationWithheld } from '../scene/moments.ts';
-import { findHeadlineFailure, ToldEvents, type Story } from './story.tsx';
+import { findHeadlineFailure, ToldEvents, type ViolationStory } from './story.tsx';
 import { formatMoment } from '../time.ts';
 import { PreventButton, ShrinkButton } from './violation-ways.tsx';
 
@@ -113,7 +113,7 @@ export function Violation({ model, isBrief = false }: ViolationProps) {
 interface ToldProps {
   readonly model: SimulationModel;
   readonly violated: SimulationView['violations'][number];
-  readonly story: Story;
+  readonly story: ViolationStory;
 }
 
 /** A violation with its story. It stays while the learner goes from one event of the story to the next. */

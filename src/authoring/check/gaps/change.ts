@@ -1,18 +1,13 @@
 /** A change to a solution, as edits to its text. */
 import type { Node } from '@babel/types';
+import type { TextEdit } from '../../../shared/util/text-positions.ts';
 import { endOf, startOf } from './syntax.ts';
 
-export interface Edit {
-  readonly start: number;
-  readonly end: number;
-  readonly text: string;
-}
-
 /** A proposed change. */
-export interface Draft {
-  readonly edits: readonly Edit[];
+export interface ProposedChange {
+  readonly edits: readonly TextEdit[];
   /** The part of the text that names the change. */
-  readonly shown: Pick<Edit, 'start' | 'end'>;
+  readonly shown: Pick<TextEdit, 'start' | 'end'>;
   /** Describes the replacement of that part. By default, it is quoted. */
   readonly becomes?: string;
   /** Whether the change only expresses the same behavior in another way. */
@@ -21,7 +16,7 @@ export interface Draft {
   readonly needsRestart?: boolean;
 }
 
-export interface Change {
+export interface CodeChange {
   /** The file's path in the solution. */
   readonly file: string;
   /** The line of the change, counted from 1. */
@@ -32,7 +27,7 @@ export interface Change {
   /** The name without the place. */
   readonly mistake: string;
   /** The part of the file that the name quotes. */
-  readonly range: Draft['shown'];
+  readonly range: ProposedChange['shown'];
   /**
    * Whether the change keeps the behavior. Such a change isn't tried. It still has a name, because harmless.yaml may
    * list it.
@@ -46,26 +41,26 @@ export interface Change {
 }
 
 /** Replaces a node. @param shown a larger node around it, if the node alone would say too little */
-export function draftReplacement(node: Node, text: string, shown: Node = node): Draft {
+export function draftReplacement(node: Node, text: string, shown: Node = node): ProposedChange {
   return { edits: [{ start: startOf(node), end: endOf(node), text }], shown: rangeOf(shown) };
 }
 
-export function draftInsertion(at: number, text: string): Edit {
+export function draftInsertion(at: number, text: string): TextEdit {
   return { start: at, end: at, text };
 }
 
-export function rangeOf(node: Node): Draft['shown'] {
+export function rangeOf(node: Node): ProposedChange['shown'] {
   return { start: startOf(node), end: endOf(node) };
 }
 
-export function applyEdits(text: string, edits: readonly Edit[]): string {
+export function applyEdits(text: string, edits: readonly TextEdit[]): string {
   return edits
     .toSorted((one, other) => other.start - one.start || other.end - one.end)
     .reduce((changed, edit) => changed.slice(0, edit.start) + edit.text + changed.slice(edit.end), text);
 }
 
 /** The shown part of the text after the edits. */
-export function applyToShownPart(text: string, { edits, shown }: Draft): string {
+export function applyToShownPart(text: string, { edits, shown }: ProposedChange): string {
   const inside = edits
     .filter(({ start, end }) => start >= shown.start && end <= shown.end)
     .map((edit) => ({ ...edit, start: edit.start - shown.start, end: edit.end - shown.start }));

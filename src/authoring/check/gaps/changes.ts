@@ -2,9 +2,9 @@
 import { compile } from '../../../course/grader/compile.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
 import { withoutLayout } from '../../../course/pack/exercises/tokens.ts';
-import { applyEdits, applyToShownPart, type Change } from './change.ts';
+import { applyEdits, applyToShownPart, type CodeChange } from './change.ts';
 import { chooseOneBranch, dropCondition, dropNot, missTheBoundary, weakenCondition } from './kinds/conditions.ts';
-import type { Kind } from './kinds/kind.ts';
+import type { MutationKind } from './kinds/kind.ts';
 import { forgetEntries, giveUp, keepTheLast, rememberAnswers, shareEntry } from './kinds/memory.ts';
 import { ignoreAfterRestart, skipSyncAfterRestart } from './kinds/restarts.ts';
 import { dropStatement, swapStatements } from './kinds/statements.ts';
@@ -21,9 +21,9 @@ import {
 } from './kinds/values.ts';
 import { confuseNamesakes, confuseNeighbors } from './kinds/variables.ts';
 import { dropAwait, dropTry, syncInBetween } from './kinds/waiting.ts';
-import { parseSource, placeNameOf, type Source, type Spot } from './syntax.ts';
+import { parseSource, placeNameOf, type ParsedSource, type SyntaxPath } from './syntax.ts';
 
-const KINDS: readonly Kind[] = [
+const KINDS: readonly MutationKind[] = [
   dropAwait,
   dropTry,
   syncInBetween,
@@ -64,12 +64,12 @@ export async function generateChanges(
   solution: readonly SourceFile[],
   entry: string,
   given: readonly SourceFile[],
-): Promise<readonly Change[]> {
-  const changes: Change[][] = [];
+): Promise<readonly CodeChange[]> {
+  const changes: CodeChange[][] = [];
   const seen = new Set([await compileProgram(solution, entry)]);
   for (const { path, text } of solution) {
     const names = new Map<string, number>();
-    const own: Change[] = [];
+    const own: CodeChange[] = [];
     const known = withoutLayout(path, given.find((file) => file.path === path)?.text ?? '');
     const source = await parseSource(text);
     for (const spot of source.spots) {
@@ -115,7 +115,7 @@ async function compileProgram(sources: readonly SourceFile[], entry: string): Pr
 }
 
 /** The declaration that a node belongs to, such as a function or a field. */
-function findEnclosingText({ node, around }: Spot, source: Source): string {
+function findEnclosingText({ node, around }: SyntaxPath, source: ParsedSource): string {
   const nodes = [node, ...around];
   const part = nodes.find((_, index) => /^(ClassBody|Program)$/.test(nodes[index + 1]?.type ?? '')) ?? node;
   return source.textOf(part);

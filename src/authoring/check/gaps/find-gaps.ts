@@ -9,12 +9,12 @@ import { readExerciseToGrade } from '../../../course/grader/exercise-files.ts';
 import { createGrader } from '../../../course/grader/grader.ts';
 import { forEachInParallel } from '../../../course/grader/parallel.ts';
 import type { Grader, SourceFile } from '../../../course/grader/verdict.ts';
-import type { Report } from '../report.ts';
-import type { Change } from './change.ts';
+import type { ReportProblem } from '../report.ts';
+import type { CodeChange } from './change.ts';
 import { withFile } from './changes.ts';
 import { groupChanges } from './groups.ts';
 import { generateExerciseChanges } from './harmless.ts';
-import { Trial } from './trial.ts';
+import { MutantTrial } from './trial.ts';
 
 /** A change that passes every case and isn't marked as harmless. */
 export interface Gap {
@@ -102,10 +102,10 @@ async function findExerciseGaps(
   { jobs, timeLimitFactor, signal, onProgress }: GapOptions,
 ): Promise<GapReport> {
   const problems: PackProblem[] = [];
-  const report: Report = (file, { line, column }, message, remedy) =>
+  const report: ReportProblem = (file, { line, column }, message, remedy) =>
     void problems.push({ packRoot: files.root, file, line, column, message, remedy });
   const { solution, open, harmless } = await generateExerciseChanges(exercise, files, report);
-  const trial = new Trial(await readExerciseToGrade(files, exercise), grader, timeLimitFactor, signal);
+  const trial = new MutantTrial(await readExerciseToGrade(files, exercise), grader, timeLimitFactor, signal);
   const fault = await trial.measure(solution);
   if (fault !== null)
     report(
@@ -115,7 +115,7 @@ async function findExerciseGaps(
       'Correct the solution, or the test.',
     );
   const tried = fault === null ? open : [];
-  const results = new Map<Change, 'passes' | 'fails' | 'breaks' | 'unfit'>();
+  const results = new Map<CodeChange, 'passes' | 'fails' | 'breaks' | 'unfit'>();
   await forEachInParallel(tried, { jobs, signal }, async (change) => {
     results.set(change, await trial.run(withFile(solution, change.file, change.text)));
     onProgress(exercise.exerciseId, results.size, tried.length);
@@ -136,7 +136,11 @@ async function findExerciseGaps(
   };
 }
 
-function buildGap({ text, file, line, column, name }: Change, solution: readonly SourceFile[], folder: string): Gap {
+function buildGap(
+  { text, file, line, column, name }: CodeChange,
+  solution: readonly SourceFile[],
+  folder: string,
+): Gap {
   const before = solution.find(({ path }) => path === file)!.text;
   const [, , , , ...lines] = createPatch(file, before, text, '', '', { context: 1 }).trimEnd().split('\n');
   return { file: joinPath(folder, file), line, column, name, diff: lines.join('\n') };

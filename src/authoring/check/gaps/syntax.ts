@@ -2,15 +2,15 @@
 import type { ClassPrivateProperty, ClassProperty, Identifier, Node } from '@babel/types';
 
 /** A node with its ancestors, the nearest first. */
-export interface Spot {
+export interface SyntaxPath {
   readonly node: Node;
   readonly around: readonly Node[];
 }
 
-export class Source {
+export class ParsedSource {
   readonly text: string;
   /** All nodes except types. */
-  readonly spots: readonly Spot[];
+  readonly spots: readonly SyntaxPath[];
 
   /** The field names of all classes, such as `#term`. */
   readonly fields: readonly string[];
@@ -50,9 +50,9 @@ export class Source {
 }
 
 /** Parses a file. Babel is loaded on first use. */
-export async function parseSource(text: string): Promise<Source> {
+export async function parseSource(text: string): Promise<ParsedSource> {
   const { parse } = await import('@babel/parser');
-  return new Source(text, parse(text, { sourceType: 'module', plugins: ['typescript'] }).program);
+  return new ParsedSource(text, parse(text, { sourceType: 'module', plugins: ['typescript'] }).program);
 }
 
 const RUNS = new Set([
@@ -63,7 +63,7 @@ const RUNS = new Set([
   'TSParameterProperty',
 ]);
 
-export function* spotsBelow(node: Node, around: readonly Node[]): Generator<Spot> {
+export function* spotsBelow(node: Node, around: readonly Node[]): Generator<SyntaxPath> {
   if (node.type.startsWith('TS') && !RUNS.has(node.type)) return;
   yield { node, around };
   for (const child of childrenOf(node)) yield* spotsBelow(child, [node, ...around]);
@@ -88,7 +88,7 @@ export function endOf({ end }: Node): number {
 }
 
 /** The name of the function, method, field or constant around a node; empty if there is none. */
-export function placeNameOf({ around }: Spot): string {
+export function placeNameOf({ around }: SyntaxPath): string {
   const declared = around.flatMap((node, index) => {
     const name = nameOf(node);
     // For a variable in a function, the function's name says enough.

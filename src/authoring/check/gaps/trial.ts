@@ -7,7 +7,7 @@ import type { Grader, SourceFile, Verdict } from '../../../course/grader/verdict
 const PATIENCE = 2;
 const GRACE_SECONDS = 1;
 
-export class Trial {
+export class MutantTrial {
   private readonly exercise: ExerciseToGrade;
   private readonly grader: Grader;
   private readonly timeLimitFactor: number;

@@ -1,7 +1,7 @@
 /** Finds code for hidden cases that can't be separated from what visible cases need. */
 import type { Node } from '@babel/types';
 import type { Piece, TestFile } from './pieces.ts';
-import { COMPUTED, SOME_ROWS, unwrap, type Path } from './references.ts';
+import { COMPUTED, SOME_ROWS, unwrap, type MemberPath } from './references.ts';
 import type { Usage } from './usage.ts';
 
 export interface Entanglement {
@@ -37,7 +37,7 @@ function findSharedTables({ visible, withheld }: Usages): readonly Entanglement[
     const { file, node, holds } = table;
     const word = nameOfTable(table);
     // The rows of an object with computed keys are told apart by their words.
-    const takesSome = (path: Path): boolean =>
+    const takesSome = (path: MemberPath): boolean =>
       path.includes(SOME_ROWS) || (path[0] === COMPUTED && holds !== 'object' && holds !== 'map');
     if (word === undefined || !withheld.pieces.has(table) || !paths.every(takesSome)) return [];
     const isNamed = own.some(({ name, path }) => name === word || path.includes(word));

@@ -23,7 +23,7 @@ export interface Binding {
 }
 
 /** A statement that runs when its file is loaded. */
-export interface Effect {
+export interface LoadEffect {
   readonly piece: Piece;
   /** The variables that it assigns to, or whose methods it calls. */
   readonly changes: readonly string[];
@@ -38,7 +38,7 @@ export class TestFile {
   readonly exports = new Map<string, Binding[]>();
   /** The file's `export * from …` statements. */
   readonly stars: { readonly piece: Piece; readonly source: string }[] = [];
-  readonly effects: Effect[] = [];
+  readonly effects: LoadEffect[] = [];
   /** The object in `export default cases({ … })`. */
   cases: Piece | undefined;
 

@@ -17,16 +17,16 @@ export const SOME_ROWS = Symbol('some rows');
 const SELECTING = /^(?:slice|splice|toSpliced|filter|find|findLast|at|pop|shift)$/;
 
 /** The members that are picked from a value, one within the other. Empty if the value is used as a whole. */
-export type Path = readonly (string | typeof COMPUTED | typeof SOME_ROWS)[];
+export type MemberPath = readonly (string | typeof COMPUTED | typeof SOME_ROWS)[];
 
-export interface Reference {
+export interface NameReference {
   /** A name that the code doesn't declare itself, or `this`. */
   readonly name: string;
-  readonly path: Path;
+  readonly path: MemberPath;
 }
 
 /** A string or the name of a member, either of which may select data. */
-export interface Word {
+export interface SelectorWord {
   readonly text: string;
   readonly node: Node;
   /** Whether it is passed directly to a function, as in `run('hard')`. */
@@ -34,8 +34,8 @@ export interface Word {
 }
 
 export interface Mentions {
-  readonly references: readonly Reference[];
-  readonly words: readonly Word[];
+  readonly references: readonly NameReference[];
+  readonly words: readonly SelectorWord[];
 }
 
 /**
@@ -43,21 +43,21 @@ export interface Mentions {
  * @param skipped nodes within it that don't count
  */
 export function collectMentions(root: Node, skipped: ReadonlySet<Node> = new Set()): Mentions {
-  const references: Reference[] = [];
-  const words: Word[] = [];
+  const references: NameReference[] = [];
+  const words: SelectorWord[] = [];
   /** The identifiers that declare a name. They aren't uses of it. */
   const declaring = new Set<Node>();
   const passed = new Set<Node>();
   const selectedFrom = new Set<Node | undefined>();
-  const visit = (node: Node, outer: ReadonlySet<string>, picked: Path = []): void => {
+  const visit = (node: Node, outer: ReadonlySet<string>, picked: MemberPath = []): void => {
     // `typeof INPUTS` in a type needs none of the values.
     if (skipped.has(node) || node.type === 'TSTypeQuery') return;
-    const path: Path = selectedFrom.has(node) ? [...picked, SOME_ROWS] : picked;
+    const path: MemberPath = selectedFrom.has(node) ? [...picked, SOME_ROWS] : picked;
     selectedFrom.add(findSelectedTable(node));
     const declared = namesDeclaredIn(node);
     const locals = declared.length === 0 ? outer : new Set([...outer, ...declared]);
     const visited = new Set<Node>();
-    const follow = (child: Node, to: Path): void => {
+    const follow = (child: Node, to: MemberPath): void => {
       visited.add(child);
       visit(child, locals, to);
     };

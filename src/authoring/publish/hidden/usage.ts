@@ -2,20 +2,20 @@
 import { TESTS_ENTRY } from '../../../course/grader/messages.ts';
 import { resolveImport } from '../../../course/grader/realm/program.ts';
 import type { Binding, Piece, TestFile } from './pieces.ts';
-import { COMPUTED, collectMentions, type Path, type Reference, type Word } from './references.ts';
+import { COMPUTED, collectMentions, type MemberPath, type NameReference, type SelectorWord } from './references.ts';
 
 export class Usage {
   readonly pieces = new Set<Piece>();
   /** The strings and names of members in those pieces, except for the keys of the pieces themselves. */
-  readonly words: (Word & { readonly piece: Piece })[] = [];
+  readonly words: (SelectorWord & { readonly piece: Piece })[] = [];
   /** The names that are used of each piece that declares some. */
   readonly names = new Map<Piece, Set<string>>();
   /** The tables that are used only with keys, some of which are computed. */
   readonly indexed = new Set<Piece>();
   /** The names that those pieces refer to. */
-  readonly references: (Reference & { readonly piece: Piece })[] = [];
+  readonly references: (NameReference & { readonly piece: Piece })[] = [];
   /** How the code uses each piece that it picks no known member of: the rest of each path that ends there. */
-  readonly uses = new Map<Piece, Path[]>();
+  readonly uses = new Map<Piece, MemberPath[]>();
   private readonly whole = new Set<Piece>();
   private readonly followed = new Set<string>();
   private readonly files: ReadonlyMap<string, TestFile>;
@@ -28,7 +28,7 @@ export class Usage {
     files: ReadonlyMap<string, TestFile>,
     cases: readonly Piece[],
     isOptional: (name: string) => boolean,
-    exported: readonly Path[] = [],
+    exported: readonly MemberPath[] = [],
   ) {
     this.files = files;
     for (const each of cases) this.keep(each, []);
@@ -47,7 +47,7 @@ export class Usage {
   }
 
   /** Keeps a piece, and those of its members that the path leads to. */
-  private keep(piece: Piece, path: Path): void {
+  private keep(piece: Piece, path: MemberPath): void {
     this.enter(piece);
     const { holds, parts } = piece;
     const [picker, ...inner] = holds !== 'map' ? path : path[0] === 'get' ? path.slice(1) : [];
@@ -93,11 +93,11 @@ export class Usage {
     }
   }
 
-  private useLocal(file: string, name: string, path: Path): void {
+  private useLocal(file: string, name: string, path: MemberPath): void {
     for (const binding of this.files.get(file)!.locals.get(name) ?? []) this.use(binding, name, path);
   }
 
-  private use({ piece, forwards }: Binding, name: string, path: Path): void {
+  private use({ piece, forwards }: Binding, name: string, path: MemberPath): void {
     this.names.set(piece, (this.names.get(piece) ?? new Set<string>()).add(name));
     this.keep(piece, path);
     if (!forwards) return;
@@ -110,7 +110,7 @@ export class Usage {
    * Marks an export of a file as used.
    * @param path begins with the name of the export
    */
-  private useExport(file: TestFile, path: Path): void {
+  private useExport(file: TestFile, path: MemberPath): void {
     const { root, exports, stars } = file;
     // Files may import each other.
     const visit = JSON.stringify([root.file, path]);

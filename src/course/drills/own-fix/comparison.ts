@@ -1,11 +1,11 @@
 /** Says how much a fix that still breaks has changed, so that a learner can tell a weak fix from a useless one. */
 import { listed } from '../../../shared/util/text.ts';
-import type { Trial } from '../trial.ts';
+import type { DrillResult } from '../trial.ts';
 
 /** More figures would bury the cause. */
 const MAX_CHANGES = 2;
 
-export function compareRuns(given: Trial, own: Trial): readonly string[] {
+export function compareRuns(given: DrillResult, own: DrillResult): readonly string[] {
   const [before = [], after = []] = [given, own].map(({ playback }) => playback?.figures);
   const shared = after.flatMap(({ name, value: is }) =>
     before.filter((figure) => figure.name === name).map(({ value: was }) => ({ name, was, is })),

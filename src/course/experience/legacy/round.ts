@@ -3,7 +3,7 @@
  * follow-ups there were. It takes those rules to find its place, so they run once more, and the result is stored.
  */
 import { splitSentences } from '../../interview/coverage.ts';
-import { followUpOnPoint, POINTS, type FollowUp } from '../points.ts';
+import { followUpOnPoint, POINTS, type StoryFollowUp } from '../points.ts';
 
 interface StoredRound {
   readonly texts: Readonly<Record<string, string>>;
@@ -53,8 +53,8 @@ const ASKED = [
 ] as const;
 
 /** The follow-ups of each story that has been told, by the index of its question. */
-export function listStoredFollowUps(round: StoredRound): Record<string, FollowUp[]> {
-  const followUps: Record<string, FollowUp[]> = {};
+export function listStoredFollowUps(round: StoredRound): Record<string, StoryFollowUp[]> {
+  const followUps: Record<string, StoryFollowUp[]> = {};
   let steps = 0;
   for (const question of round.asked.keys()) {
     if (steps >= round.step) break;
@@ -65,7 +65,7 @@ export function listStoredFollowUps(round: StoredRound): Record<string, FollowUp
   return followUps;
 }
 
-function recoverFollowUps({ texts, isProbed }: StoredRound, question: number): FollowUp[] {
+function recoverFollowUps({ texts, isProbed }: StoredRound, question: number): StoryFollowUp[] {
   const textOf = (field: string): string => texts[field]?.trim() ?? '';
   const [action, result] = [textOf(`${question}/action`), textOf(`${question}/result`)];
   const says = (pattern: RegExp, text: string): boolean =>

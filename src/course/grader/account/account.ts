@@ -15,7 +15,7 @@ export interface Participant {
 }
 
 /** Why an event matters to the failure. */
-export interface Finding {
+export interface EventFinding {
   /** A few words, which fit beside the event and after its line of code, such as `lost in the crash`. */
   readonly remark: string;
   /** A `cause` set up the failure, `context` helps to understand it, and at the `failure` it shows. */
@@ -71,7 +71,7 @@ export interface AccountEvent {
   /** Where that method is declared. */
   readonly declaration?: CodePlace | undefined;
   /** Makes the event part of the evidence, which is numbered from 1 in the order of the events. */
-  readonly finding?: Finding | undefined;
+  readonly finding?: EventFinding | undefined;
   /** Whether the event is shown with the evidence. The others are folded. */
   readonly isShown: boolean;
 }
@@ -83,7 +83,7 @@ export interface Account {
   readonly events: readonly AccountEvent[];
 }
 
-export type EvidenceEvent = AccountEvent & { readonly finding: Finding };
+export type EvidenceEvent = AccountEvent & { readonly finding: EventFinding };
 
 /** The events with findings. Each one's number is its index plus one. */
 export function evidenceOf({ events }: Account): readonly EvidenceEvent[] {

@@ -4,10 +4,10 @@
  * real randomness.
  */
 import type { Exchange } from '../realm/conversation.ts';
-import type { CaseResult, Frame } from '../verdict.ts';
+import type { CaseResult, StackFrame } from '../verdict.ts';
 
 /** The first answer that differed the second time. */
-export interface Difference {
+export interface AnswerDifference {
   /** The event: a line to the program. */
   readonly event: string;
   readonly answers: readonly [string, string];
@@ -29,10 +29,10 @@ export class Repeated {
   }
 
   /** Runs the work twice. @param work has to begin with a fresh program */
-  compare(work: () => void): Difference | undefined {
+  compare(work: () => void): AnswerDifference | undefined {
     const answers: string[] = [];
     let answerIndex = 0;
-    let found: Difference | undefined;
+    let found: AnswerDifference | undefined;
     try {
       this.see = (_, answer) => void (answers.length < MAX_ANSWERS && answers.push(answer));
       work();
@@ -82,10 +82,10 @@ const DOINGS: Readonly<Record<string, string>> = {
  * @param entered the function that was called last
  */
 export function describeDifference(
-  { event, answers }: Difference,
+  { event, answers }: AnswerDifference,
   surprises: string,
   entered: string,
-): Pick<CaseResult, 'message' | 'expected' | 'actual'> & { readonly place?: Frame } {
+): Pick<CaseResult, 'message' | 'expected' | 'actual'> & { readonly place?: StackFrame } {
   const [first, second] = answers.map((answer) => JSON.parse(answer) as Answer) as [Answer, Answer];
   const { name = entered } = JSON.parse(event) as { readonly name?: string };
   const effects = first.did ?? [];

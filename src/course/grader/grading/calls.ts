@@ -1,5 +1,5 @@
 import type { LearnerError } from '../realm/learner-error.ts';
-import type { Settled, Task } from '../realm/task.ts';
+import type { Settled, LearnerCall } from '../realm/task.ts';
 import { decode } from '../realm/wire.ts';
 import type { Call, RecordedEvent, Thrown } from './api.ts';
 import { HangError } from './failures.ts';
@@ -8,11 +8,11 @@ import { HangError } from './failures.ts';
 export class TaskCall<Value> implements Call<Value> {
   readonly wait: () => void;
   readonly event: RecordedEvent | undefined;
-  private readonly task: Task;
+  private readonly task: LearnerCall;
   private readonly name: string;
 
   /** @param name of the called function @param wait lets time pass until the task ends */
-  constructor(task: Task, name: string, wait: () => void, event?: RecordedEvent) {
+  constructor(task: LearnerCall, name: string, wait: () => void, event?: RecordedEvent) {
     this.event = event;
     this.task = task;
     this.name = name;

@@ -2,15 +2,15 @@
 import { LearnerError } from '../realm/learner-error.ts';
 import type { Life, Standstill } from '../realm/life.ts';
 import type { SwallowedError } from '../realm/swallowed-errors.ts';
-import type { Task } from '../realm/task.ts';
-import type { Frame } from '../verdict.ts';
+import type { LearnerCall } from '../realm/task.ts';
+import type { StackFrame } from '../verdict.ts';
 import { ExpectationError, HangError } from './failures.ts';
-import { Entry } from './journal-entry.ts';
-import type { Journal } from './journal.ts';
+import { JournalEvent } from './journal-entry.ts';
+import type { EventJournal } from './journal.ts';
 
 /** A call of the test that hasn't ended. */
 export interface OpenCall {
-  readonly entry: Entry;
+  readonly entry: JournalEvent;
   /** Its number among the test's calls of the same method, from 1. */
   readonly ordinal: number;
 }
@@ -28,15 +28,15 @@ export interface Clues {
   /** The call that the failure is about, if it hasn't returned. */
   readonly stuck: StuckCall | undefined;
   /** The lines behind the call whose injected error the code has passed on. Only a traced run has them. */
-  readonly failedCall: readonly Frame[];
+  readonly failedCall: readonly StackFrame[];
 }
 
 export const NO_CLUES: Clues = { swallowed: [], injected: new Set(), stuck: undefined, failedCall: [] };
 
 interface FailedRun {
   readonly life: Life;
-  readonly journal: Journal;
-  readonly openCalls: ReadonlyMap<Task, OpenCall>;
+  readonly journal: EventJournal;
+  readonly openCalls: ReadonlyMap<LearnerCall, OpenCall>;
   /** The errors with which the test's calls have ended. */
   readonly thrown: readonly LearnerError[];
   readonly swallowed: readonly SwallowedError[];
@@ -62,7 +62,7 @@ export function findClues(failure: ExpectationError | LearnerError, run: FailedR
 /** Finds the call that the test has waited for in vain, or that a check has cited as its failure. */
 function findStuckCall(failure: ExpectationError, { life, openCalls }: FailedRun): StuckCall | undefined {
   const cited = failure.evidence.filter(({ role }) => role === 'failure').map(({ event }) => event);
-  const isMeant = ([task, { entry }]: readonly [Task, OpenCall]): boolean =>
+  const isMeant = ([task, { entry }]: readonly [LearnerCall, OpenCall]): boolean =>
     failure instanceof HangError ? task === (failure.task ?? task) : cited.includes(entry);
   // A storm of events names no call, and the one with the most timers is its likeliest source.
   const [stuck] = [...openCalls].filter(isMeant).sort(([one], [other]) => other.wakeUps - one.wakeUps);
@@ -74,8 +74,10 @@ function findStuckCall(failure: ExpectationError, { life, openCalls }: FailedRun
 function findMentionedCall(
   { evidence, message }: ExpectationError,
   openCalls: FailedRun['openCalls'],
-): readonly [Task, OpenCall] | undefined {
-  const notes = evidence.flatMap(({ event }) => (event instanceof Entry && event.kind === 'note' ? event.name : []));
+): readonly [LearnerCall, OpenCall] | undefined {
+  const notes = evidence.flatMap(({ event }) =>
+    event instanceof JournalEvent && event.kind === 'note' ? event.name : [],
+  );
   const names = new Set((evidence.length > 0 ? notes.join(' ') : message).match(/\w+(?=\(\))/g));
   const mentioned = [...openCalls].filter(([, { entry }]) => names.has(entry.name));
   return mentioned.length === 1 ? mentioned[0] : undefined;

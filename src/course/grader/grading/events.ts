@@ -5,7 +5,7 @@ import {
   EVENT_KINDS,
   type Envelope,
   type EventKind,
-  type Recorder,
+  type TraceRecorder,
   type TraceEvent,
 } from '../../../engine/sim/trace.ts';
 import { typeOfMessage } from '../../../engine/sim/plain-message.ts';
@@ -27,7 +27,7 @@ const SEEN: Readonly<Partial<Record<EventKind, SimulationEvent['kind']>>> = {
 /** Receives each event of the trace, with the number of its step. */
 export type Observer = (step: number, event: TraceEvent) => void;
 
-export class StepEvents implements Recorder {
+export class StepEvents implements TraceRecorder {
   private events: SimulationEvent[] = [];
   /** The original of each duplicated message. */
   private readonly originals = new Map<number, number>();

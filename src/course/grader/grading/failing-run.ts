@@ -11,7 +11,7 @@ import type { Account } from '../account/account.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 import type { Realm } from '../realm/realm.ts';
 import { ExpectationError, SeededFailure } from './failures.ts';
-import { Recorder, type Recording, type Subject } from './replay/recorder.ts';
+import { Recorder, type Recording, type RecordedCode } from './replay/recorder.ts';
 import { isTapeable, Tape } from './replay/tape.ts';
 import { Simulation, type Simulated } from './simulation.ts';
 import type { RunMode } from './tester.ts';
@@ -36,7 +36,7 @@ export class FailingRun {
   private readonly runCase: RunCase;
   private readonly seed: number | undefined;
   private readonly tell: (failure: unknown) => string;
-  private readonly subject: Subject;
+  private readonly subject: RecordedCode;
   private readonly failure: unknown;
   /** How many simulations the case runs until it fails. The last one matters. */
   readonly simulations: number;
@@ -49,7 +49,7 @@ export class FailingRun {
   private steps = 0;
 
   /** @param seed the failure's seed, if it has one @param tell describes the failure of the latest run */
-  constructor(runCase: RunCase, seed: number | undefined, tell: (failure: unknown) => string, subject: Subject) {
+  constructor(runCase: RunCase, seed: number | undefined, tell: (failure: unknown) => string, subject: RecordedCode) {
     this.runCase = runCase;
     this.seed = seed;
     this.tell = tell;

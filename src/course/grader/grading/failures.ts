@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import { GradingError } from '../realm/grading-error.ts';
 import { LearnerError } from '../realm/learner-error.ts';
-import type { Task } from '../realm/task.ts';
+import type { LearnerCall } from '../realm/task.ts';
 import type { Evidence } from './api.ts';
 
 /** The error for learner code that doesn't do what the case asks. */
@@ -43,9 +43,9 @@ export class ExpectationError extends GradingError {
 /** The error for a call that doesn't come to an end, so that no check could judge it. */
 export class HangError extends ExpectationError {
   /** The call, if the test was waiting for a particular one. */
-  readonly task: Task | undefined;
+  readonly task: LearnerCall | undefined;
 
-  constructor(message: string, details?: ConstructorParameters<typeof ExpectationError>[1], task?: Task) {
+  constructor(message: string, details?: ConstructorParameters<typeof ExpectationError>[1], task?: LearnerCall) {
     super(message, details);
     this.task = task;
   }

@@ -1,6 +1,6 @@
 /** What a journal records. */
 import { decode } from '../realm/wire.ts';
-import type { Frame } from '../verdict.ts';
+import type { StackFrame } from '../verdict.ts';
 import type { CallbackOptions, RecordedEvent } from './api.ts';
 
 /** An instance of a learner's class, with its number among those of the same life, from 1. */
@@ -12,7 +12,7 @@ export interface CreatedObject {
 }
 
 /** An event on the test's machine. Tests see it as a `RecordedEvent`, which describes the public fields. */
-export class Entry implements RecordedEvent {
+export class JournalEvent implements RecordedEvent {
   /** Identifies the run, so that an event of another run can't pass for evidence. */
   readonly run: symbol;
   readonly kind: RecordedEvent['kind'];
@@ -20,8 +20,8 @@ export class Entry implements RecordedEvent {
   readonly at: number;
   readonly name: string;
   values: readonly unknown[] = [];
-  start: Entry | undefined;
-  end: Entry | undefined;
+  start: JournalEvent | undefined;
+  end: JournalEvent | undefined;
   error: string | undefined;
   isLost = false;
   /** The learner's object whose code runs; undefined for a function. */
@@ -31,7 +31,7 @@ export class Entry implements RecordedEvent {
   /** The learner's types in the value of a write or a read, if the driver has named them. */
   types: readonly string[] | undefined;
   /** The lines that were running, the innermost first. Only errors have them outside of a replay. */
-  frames: readonly Frame[] = [];
+  frames: readonly StackFrame[] = [];
   /** The number of a call among all calls of its case, by which a debugger finds it again. */
   callNumber: number | undefined;
   /** The test's options for drawing a request. */
@@ -39,13 +39,13 @@ export class Entry implements RecordedEvent {
   /** How many milliseconds the response to a request takes, if that is known in advance. */
   delay: number | undefined;
   /** The first sync that began after this write. */
-  sync: Entry | undefined;
+  sync: JournalEvent | undefined;
   /** The writes that this crash erased. It is undefined if the code has a store, but has never written to it. */
-  erased: readonly Entry[] | undefined;
+  erased: readonly JournalEvent[] | undefined;
   /** Whether the test has disturbed the run here, for example by losing a request. */
   isDisturbance = false;
 
-  constructor(run: symbol, kind: Entry['kind'], index: number, at: number, name: string) {
+  constructor(run: symbol, kind: JournalEvent['kind'], index: number, at: number, name: string) {
     this.run = run;
     this.kind = kind;
     this.index = index;

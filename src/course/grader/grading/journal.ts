@@ -4,7 +4,7 @@ import type { Realm } from '../realm/realm.ts';
 import type { Settled } from '../realm/task.ts';
 import { CallbackRef, MachineRef } from '../realm/wire.ts';
 import type { CallbackOptions } from './api.ts';
-import { Entry, type CreatedObject } from './journal-entry.ts';
+import { JournalEvent, type CreatedObject } from './journal-entry.ts';
 
 /** How many of the latest entries a long run keeps at least. */
 const MAX_KEPT = 3_000;
@@ -12,16 +12,16 @@ const MAX_KEPT = 3_000;
 export const MAX_NOTABLE = 8;
 
 /** The result of a function of the test. */
-export interface Reply {
+export interface CallbackResult {
   readonly value?: unknown;
   readonly error?: string;
 }
 
 type Tracer = Pick<Realm, 'isTracing' | 'callSites' | 'writtenTypes' | 'callCount'>;
 
-export class Journal {
+export class EventJournal {
   readonly run: symbol = Symbol('run');
-  readonly entries: Entry[] = [];
+  readonly entries: JournalEvent[] = [];
   /** The index from which no entry has been forgotten. */
   completeFrom = 0;
   /** Whether the entries have their lines of code. */
@@ -40,12 +40,12 @@ export class Journal {
   private readonly holders = new Map<number, CreatedObject | undefined>();
   /** The object whose code was entered last. */
   private active: CreatedObject | undefined;
-  private unsynced: Entry[] = [];
+  private unsynced: JournalEvent[] = [];
   /** The syncs that are running, by their promises. */
-  private readonly syncs = new Map<number, Entry>();
+  private readonly syncs = new Map<number, JournalEvent>();
   private syncCount = 0;
   /** The types in the last value of each key that was ever written. */
-  private readonly written = new Map<string, Entry['types']>();
+  private readonly written = new Map<string, JournalEvent['types']>();
   private lastCrash = -1;
   private stressesNext = false;
   private hasStore = false;
@@ -73,14 +73,14 @@ export class Journal {
     return object;
   }
 
-  call(object: CreatedObject | undefined, name: string, values: readonly unknown[]): Entry {
+  call(object: CreatedObject | undefined, name: string, values: readonly unknown[]): JournalEvent {
     const entry = this.enter('call', object, name, values);
     entry.callNumber = this.tracer.callCount + 1;
     return entry;
   }
 
   /** Records the end of a call. A `held` value has stayed in the learner's realm. */
-  end(call: Entry, settled: Settled | { readonly kind: 'held'; readonly value: unknown }): void {
+  end(call: JournalEvent, settled: Settled | { readonly kind: 'held'; readonly value: unknown }): void {
     const entry = this.finish('return', call);
     if (settled.kind !== 'threw') {
       entry.content = settled;
@@ -92,7 +92,7 @@ export class Journal {
   }
 
   /** Records that the learner's code calls the test's function with this id. */
-  request(name: string, values: readonly unknown[], id = -1, options?: CallbackOptions): Entry {
+  request(name: string, values: readonly unknown[], id = -1, options?: CallbackOptions): JournalEvent {
     this.active = this.holders.get(id) ?? this.active;
     const entry = this.addEffect('request', name);
     entry.values = values;
@@ -100,7 +100,7 @@ export class Journal {
     return entry;
   }
 
-  respond(request: Entry, { value, error }: Reply): void {
+  respond(request: JournalEvent, { value, error }: CallbackResult): void {
     // After a crash, no code is waiting for the response.
     if (request.end || request.index < this.lastCrash) return;
     const entry = this.finish('response', request);
@@ -173,7 +173,12 @@ export class Journal {
     }
   }
 
-  private enter(kind: Entry['kind'], object: Entry['object'], name: string, values: readonly unknown[]): Entry {
+  private enter(
+    kind: JournalEvent['kind'],
+    object: JournalEvent['object'],
+    name: string,
+    values: readonly unknown[],
+  ): JournalEvent {
     this.hasStore ||= values.some((value) => value instanceof MachineRef);
     for (const value of values) {
       const isRecord =
@@ -190,7 +195,7 @@ export class Journal {
     return entry;
   }
 
-  private finish(kind: Entry['kind'], start: Entry): Entry {
+  private finish(kind: JournalEvent['kind'], start: JournalEvent): JournalEvent {
     this.active = start.object;
     const entry = (start.end = this.add(kind, start.name));
     entry.start = start;
@@ -198,21 +203,21 @@ export class Journal {
     return entry;
   }
 
-  private addAccess({ kind, key, value }: LocalEffect & { readonly kind: 'read' | 'write' }): Entry {
+  private addAccess({ kind, key, value }: LocalEffect & { readonly kind: 'read' | 'write' }): JournalEvent {
     const entry = this.addEffect(kind, key);
     entry.content = { text: value };
     entry.types = this.written.get(key);
     return entry;
   }
 
-  private addEffect(kind: Entry['kind'], name: string): Entry {
+  private addEffect(kind: JournalEvent['kind'], name: string): JournalEvent {
     const entry = this.add(kind, name);
     if (this.isTraced) entry.frames = this.tracer.callSites();
     return entry;
   }
 
-  private add(kind: Entry['kind'], name: string): Entry {
-    const entry = new Entry(this.run, kind, this.count++, this.now(), name);
+  private add(kind: JournalEvent['kind'], name: string): JournalEvent {
+    const entry = new JournalEvent(this.run, kind, this.count++, this.now(), name);
     entry.object = this.active;
     entry.isDisturbance = this.stressesNext;
     this.stressesNext = false;

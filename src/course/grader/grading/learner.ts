@@ -1,31 +1,31 @@
 import { locatingMisuse } from '../realm/grading-error.ts';
 import type { LearnerError } from '../realm/learner-error.ts';
 import type { Life } from '../realm/life.ts';
-import type { Task } from '../realm/task.ts';
+import type { LearnerCall } from '../realm/task.ts';
 import { HeldRef, MachineRef } from '../realm/wire.ts';
 import type { Call, Held, Learner, LearnerObject } from './api.ts';
 import { TaskCall } from './calls.ts';
-import type { CreatedObject, Entry } from './journal-entry.ts';
-import type { Journal } from './journal.ts';
+import type { CreatedObject, JournalEvent } from './journal-entry.ts';
+import type { EventJournal } from './journal.ts';
 
 /** The machine or node on which the learner's code runs, with a way to wait for it. */
-export interface Place {
+export interface LearnerHost {
   /** The life in which calls are made. */
   readonly life: Life;
   /** Lets time pass until the task settles. @throws GradingError if it never does, or if time can't pass here */
-  wait(task: Task, name: string): void;
+  wait(task: LearnerCall, name: string): void;
   /** Remembers the called function, for failures without a place of their own. */
   called(name: string): void;
   /** Receives each call of an export or a method, once its first event is over. */
-  began?(task: Task, name: string, call: Entry): void;
+  began?(task: LearnerCall, name: string, call: JournalEvent): void;
   /** Receives the errors that calls throw. */
   threw?(error: LearnerError, name: string): void;
   /** Records what happens. */
-  readonly journal?: Journal;
+  readonly journal?: EventJournal;
 }
 
 /** Creates the interface through which a test uses the learner's code. */
-export function createLearner(place: Place): Learner {
+export function createLearner(place: LearnerHost): Learner {
   return {
     store: new MachineRef('store'),
     context: new MachineRef('context'),
@@ -53,14 +53,15 @@ function asSeen(values: readonly unknown[]): readonly unknown[] {
 }
 
 /** @param task its value is the handle */
-function createHeld<Value>(place: Place, life: Life, task: Task, name: string): Held<Value> {
-  const valueOf = <Result>(read: Task): Result => new TaskCall<Result>(read, name, () => place.wait(read, name)).value;
+function createHeld<Value>(place: LearnerHost, life: Life, task: LearnerCall, name: string): Held<Value> {
+  const valueOf = <Result>(read: LearnerCall): Result =>
+    new TaskCall<Result>(read, name, () => place.wait(read, name)).value;
   const handle = valueOf<number>(task);
   return new HeldRef(handle, () => valueOf<Value>(life.held(handle, name)));
 }
 
 function createObject(
-  place: Place,
+  place: LearnerHost,
   life: Life,
   handle: number,
   className: string,
@@ -95,10 +96,10 @@ function createObject(
 
 /** The three ways to call a function or method. @param prefix precedes its name in messages */
 function createCallers(
-  place: Place,
+  place: LearnerHost,
   prefix: string,
   object: CreatedObject | undefined,
-  begin: (name: string, values: readonly unknown[]) => Task,
+  begin: (name: string, values: readonly unknown[]) => LearnerCall,
 ) {
   const start = <Value>(name: string, ...values: unknown[]): Call<Value> => {
     place.called(prefix + name);

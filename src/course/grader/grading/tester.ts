@@ -3,7 +3,7 @@ import { python } from '../languages/language.ts';
 import { GradingError, locatingMisuse, Misuse } from '../realm/grading-error.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 import type { Realm } from '../realm/realm.ts';
-import type { Task } from '../realm/task.ts';
+import type { LearnerCall } from '../realm/task.ts';
 import { CallbackRef, encode, ErrorValue, PromiseRef } from '../realm/wire.ts';
 import type {
   CallbackOptions,
@@ -34,16 +34,16 @@ import { createExpect } from './expect.ts';
 import { ExpectationError, HangError, SeededFailure } from './failures.ts';
 import { drawCrashes, drawFaults } from './faults.ts';
 import { runHistory } from './histories/histories.ts';
-import type { Entry } from './journal-entry.ts';
-import { Journal, type Reply } from './journal.ts';
-import { createLearner, type Place } from './learner.ts';
+import type { JournalEvent } from './journal-entry.ts';
+import { EventJournal, type CallbackResult } from './journal.ts';
+import { createLearner, type LearnerHost } from './learner.ts';
 import { Disturber, type Disturbed } from './pairs/disturber.ts';
-import { tryPairs, type Seeds } from './pairs/pairs.ts';
+import { tryPairs, type PairSeeds } from './pairs/pairs.ts';
 import { createEquality, type IsSame } from './same.ts';
 import { search, type Telling } from './search/search.ts';
 import { simulate, type Simulated } from './simulation.ts';
 import { listAllPlans } from './steps/every.ts';
-import { randomPlan, runSteps, type Attempts, type Body } from './steps/steps.ts';
+import { randomPlan, runSteps, type Attempts, type StepsBody } from './steps/steps.ts';
 import { StormError } from './storm.ts';
 
 /** A call that takes longer than this, in milliseconds of virtual time, counts as never settling. */
@@ -59,7 +59,7 @@ const PAIRS = 500;
 const MAX_THROWN = 100;
 
 /** How to run a case. By default, as it is written. */
-export interface RunMode extends Seeds {
+export interface RunMode extends PairSeeds {
   simulate<Message>(realm: Realm, seed: number, options: Simulated<Message>, called: (name: string) => void): void;
   /** Receives the failure of a random run, before that run is shrunk. */
   beforeShrinking?(failure: Error): void;
@@ -70,12 +70,12 @@ export interface RunMode extends Seeds {
 /** A promise of the test, which tells the journal what comes of it. */
 class ReplyRef extends PromiseRef {
   /** The requests that have got this promise. */
-  readonly requests: Entry[] = [];
-  delay: Entry['delay'];
+  readonly requests: JournalEvent[] = [];
+  delay: JournalEvent['delay'];
 }
 
 /** The `t` of a test case, for one seed. */
-export class Tester implements Grading, Place, Disturbed {
+export class Tester implements Grading, LearnerHost, Disturbed {
   readonly seed: number;
   readonly random: Random;
   readonly learner: Learner;
@@ -91,7 +91,7 @@ export class Tester implements Grading, Place, Disturbed {
   /** How often each export or method has been called. */
   private readonly callCounts = new Map<string, number>();
   /** The calls of the current life that haven't ended. */
-  private readonly openCalls = new Map<Task, OpenCall>();
+  private readonly openCalls = new Map<LearnerCall, OpenCall>();
   /** What the run showed when it failed. */
   clues: Clues | undefined;
   private lastCall: string | undefined;
@@ -99,16 +99,16 @@ export class Tester implements Grading, Place, Disturbed {
   /** Whether the learner's code is reacting to a promise that the test has rejected. */
   private isRejecting = false;
   /** The events on this test's machine. */
-  readonly journal: Journal;
+  readonly journal: EventJournal;
   /** The journal of the last run of `t.seeds` and the like, and the last entry of `journal` at the end of that run. */
-  private inner: { readonly journal: Journal; readonly after: Entry | undefined } | undefined;
+  private inner: { readonly journal: EventJournal; readonly after: JournalEvent | undefined } | undefined;
 
   constructor(realm: Realm, seed: number, way: RunMode = { simulate }) {
     this.realm = realm;
     this.seed = seed;
     this.way = way;
     this.random = Random.fromSeed(seed).split('test');
-    this.journal = new Journal(() => this.now, realm);
+    this.journal = new EventJournal(() => this.now, realm);
     this.bench = new Bench(realm, seed, (effect) => this.journal.observe(effect));
     this.firstLife = this.bench.life.id;
     this.learner = createLearner(this);
@@ -124,12 +124,12 @@ export class Tester implements Grading, Place, Disturbed {
     return this.bench.clock.now / 1_000;
   }
 
-  get events(): readonly Entry[] {
+  get events(): readonly JournalEvent[] {
     return this.journal.entries;
   }
 
   /** The journal of the machine on which something happened last, which is where a failure has come from. */
-  get latestJournal(): Journal {
+  get latestJournal(): EventJournal {
     const { inner, journal } = this;
     return inner && inner.after === journal.entries.at(-1) ? inner.journal : journal;
   }
@@ -214,7 +214,8 @@ export class Tester implements Grading, Place, Disturbed {
   deferred(): Deferred & { readonly promise: ReplyRef } {
     const { life } = this.bench;
     const promise = new ReplyRef(life.newPromise());
-    const record = (reply: Reply): void => promise.requests.forEach((request) => this.journal.respond(request, reply));
+    const record = (reply: CallbackResult): void =>
+      promise.requests.forEach((request) => this.journal.respond(request, reply));
     return {
       promise,
       resolve(value) {
@@ -362,13 +363,13 @@ export class Tester implements Grading, Place, Disturbed {
     this.judgingStorms(() => this.clock.step());
   }
 
-  // The methods of `Place`, for the learner's objects.
+  // The methods of `LearnerHost`, for the learner's objects.
 
   called(name: string): void {
     this.lastCall = name;
   }
 
-  began(task: Task, name: string, entry: Entry): void {
+  began(task: LearnerCall, name: string, entry: JournalEvent): void {
     const ordinal = (this.callCounts.get(name) ?? 0) + 1;
     this.callCounts.set(name, ordinal);
     if (task.settled) return;
@@ -386,7 +387,7 @@ export class Tester implements Grading, Place, Disturbed {
     return this.thrown.some((each) => each.thrown.name === thrown.name && each.thrown.message === thrown.message);
   }
 
-  wait(task: Task, name: string): void {
+  wait(task: LearnerCall, name: string): void {
     const { clock } = this.bench;
     const deadline = clock.now + micros(PATIENCE);
     this.judgingStorms(() => {
@@ -437,7 +438,7 @@ export class Tester implements Grading, Place, Disturbed {
     throw new Misuse('A callback with isAsync returns the same promise twice.', 'Make a new one, or remove isAsync.');
   }
 
-  private scheduled(milliseconds: number, { value, error }: Reply): Ref {
+  private scheduled(milliseconds: number, { value, error }: CallbackResult): Ref {
     const deferred = this.deferred();
     this.clock.schedule(micros(milliseconds), () =>
       error === undefined ? deferred.resolve(value) : deferred.reject(error),
@@ -447,7 +448,7 @@ export class Tester implements Grading, Place, Disturbed {
   }
 
   private attempts(): Attempts {
-    const attempt = (body: Body): Error | undefined => {
+    const attempt = (body: StepsBody): Error | undefined => {
       try {
         this.within(this.seed, body);
         return undefined;

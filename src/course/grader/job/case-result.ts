@@ -3,11 +3,11 @@ import { NO_CLUES, type Clues } from '../grading/clues.ts';
 import { ExpectationError, HangError, SeededFailure } from '../grading/failures.ts';
 import { Misuse } from '../realm/grading-error.ts';
 import { LearnerError } from '../realm/learner-error.ts';
-import type { CaseResult, Frame, Location, SourceFile } from '../verdict.ts';
+import type { CaseResult, StackFrame, Location, SourceFile } from '../verdict.ts';
 import { isAtFault, isRuntimeError } from './fault.ts';
 import { explainGivingUp } from './giving-up.ts';
 import { explainMissingGlobal, findMissingGlobal } from './missing-globals.ts';
-import type { Sources } from './sources.ts';
+import type { LearnerSources } from './sources.ts';
 import { describeStuckCall } from './stuck-call.ts';
 import { findTimerAsNumber } from './timer-as-number.ts';
 import { methodIn } from './unfit.ts';
@@ -20,7 +20,7 @@ type Failure = Omit<CaseResult, 'id' | 'durationMs'>;
  */
 export function describeFailure(
   failure: unknown,
-  sources: Sources,
+  sources: LearnerSources,
   lastCall: string | undefined,
   unhandled: readonly LearnerError[] = [],
   clues = NO_CLUES,
@@ -54,7 +54,7 @@ export function describeFailure(
   return describeBugInTest(failure instanceof Error ? failure : new Error(String(failure)));
 }
 
-function describeCheck(failure: ExpectationError, sources: Sources, { stuck }: Clues): Failure {
+function describeCheck(failure: ExpectationError, sources: LearnerSources, { stuck }: Clues): Failure {
   const { at, expected, actual, hint } = failure;
   const isHang = failure instanceof HangError;
   const check: Failure = {
@@ -122,7 +122,11 @@ export function withLostType(result: CaseResult, mistakes: readonly LearnerError
 /**
  * Suggests a likely cause of a failure. The suspected code may be correct, so this only follows the failure's message.
  */
-function suggestCause(swallowed: LearnerError | undefined, errors: readonly LearnerError[], sources: Sources): string {
+function suggestCause(
+  swallowed: LearnerError | undefined,
+  errors: readonly LearnerError[],
+  sources: LearnerSources,
+): string {
   const warning = errors.find(({ thrown }) => thrown.name === 'Warning');
   const other = warning
     ? suggestMistake(warning)
@@ -143,7 +147,10 @@ function describePlace({ frames: [innermost] }: LearnerError): string {
 }
 
 /** Suggests the cause that a search finds in the learner's code. The searches read only TypeScript and JavaScript. */
-function suggestFromSource(find: (files: readonly SourceFile[]) => string | undefined, sources: Sources): string {
+function suggestFromSource(
+  find: (files: readonly SourceFile[]) => string | undefined,
+  sources: LearnerSources,
+): string {
   const cause = sources.language ? undefined : find(sources.files);
   return cause === undefined ? '' : `\n\nThis may be why: ${cause}.`;
 }
@@ -151,7 +158,11 @@ function suggestFromSource(find: (files: readonly SourceFile[]) => string | unde
 /**
  * Describes an unhandled rejection. Its line is where the error was created, so a hint points to the unawaited task.
  */
-export function describeUnhandled(failure: LearnerError, sources: Sources, lastCall: string | undefined): Failure {
+export function describeUnhandled(
+  failure: LearnerError,
+  sources: LearnerSources,
+  lastCall: string | undefined,
+): Failure {
   const described = describeThrown(failure, sources, lastCall);
   if (isRuntimeError(failure, sources)) return described;
   const hint = 'Which task runs without being awaited? Catch this error inside that task, and recover there.';
@@ -162,7 +173,11 @@ export function describeUnhandled(failure: LearnerError, sources: Sources, lastC
  * Describes an unhandled rejection of an error that the test has also received. That happens when `then` or `finally`
  * creates a second promise, and nothing awaits it.
  */
-export function describeSecondPromise(failure: LearnerError, sources: Sources, lastCall: string | undefined): Failure {
+export function describeSecondPromise(
+  failure: LearnerError,
+  sources: LearnerSources,
+  lastCall: string | undefined,
+): Failure {
   const { name, message } = failure.thrown;
   const found =
     lastCall === undefined ? undefined : sources.findAfter(sources.declarationOf(lastCall), /\.(?:then|finally)\(/);
@@ -182,9 +197,9 @@ function withoutBlame({ isAtFault: _, ...failure }: Failure): Failure {
 /** @param failedCall the lines behind the call whose injected error this is */
 function describeThrown(
   failure: LearnerError,
-  sources: Sources,
+  sources: LearnerSources,
   lastCall: string | undefined,
-  failedCall: readonly Frame[] = [],
+  failedCall: readonly StackFrame[] = [],
 ): Failure {
   const stack = sources.refineAll(failure.frames);
   const innermost = failure.frames[0] ?? failedCall[0];

@@ -4,11 +4,11 @@ import { identify } from '../grading/failing-run.ts';
 import { simulate } from '../grading/simulation.ts';
 import { Tester } from '../grading/tester.ts';
 import type { Realm } from '../realm/realm.ts';
-import { explainSimulation, type Explanation, type Recorded } from './record.ts';
+import { explainSimulation, type ReplayFindings, type RecordedCase } from './record.ts';
 import type { RunContext } from './sandbox.ts';
-import type { Sources } from './sources.ts';
+import type { LearnerSources } from './sources.ts';
 
-interface FailedCase extends Omit<Recorded, 'order'> {
+interface FailedCase extends Omit<RecordedCase, 'order'> {
   readonly tester: Tester;
   readonly failure: unknown;
 }
@@ -18,9 +18,9 @@ export async function explainFailure(
   failed: FailedCase,
   newRealm: (() => Promise<Realm>) | undefined,
   { sandbox, sources }: RunContext,
-): Promise<Explanation> {
+): Promise<ReplayFindings> {
   const { latestJournal, hasSimulated, clues } = failed.tester;
-  let replayed: Explanation | undefined;
+  let replayed: ReplayFindings | undefined;
   try {
     if (newRealm && (hasSimulated || (!latestJournal.isTraced && latestJournal.entries.length > 0))) {
       const realm = await newRealm();
@@ -41,8 +41,8 @@ export async function explainFailure(
 function replayCalls(
   realm: Realm,
   { body, seed, more, failure }: FailedCase,
-  sources: Sources,
-): Explanation | undefined {
+  sources: LearnerSources,
+): ReplayFindings | undefined {
   return realm.trace(() => {
     // A failure without a seed has come after all seeds have passed, so one of them is enough.
     const tester = new Tester(realm, 1, { simulate, seed: seed ?? 1, more });

@@ -1,10 +1,10 @@
 /** Explains that a method has passed on an error that the test injected. Otherwise, the test itself would look broken. */
-import type { Frame } from '../verdict.ts';
-import type { Sources } from './sources.ts';
+import type { StackFrame } from '../verdict.ts';
+import type { LearnerSources } from './sources.ts';
 import { methodIn } from './unfit.ts';
 
 /** @param failedCall the lines behind the call that failed, the innermost first, if they are known */
-export function explainGivingUp(method: string, failedCall: readonly Frame[], sources: Sources): string {
+export function explainGivingUp(method: string, failedCall: readonly StackFrame[], sources: LearnerSources): string {
   const [place] = failedCall;
   const call = place ? `the call at ${place.file}:${place.line}` : 'one of its calls';
   const finding = `${methodIn(sources, method)}() gave up when ${call} failed, but the test expects it to recover.`;
@@ -17,7 +17,7 @@ export function explainGivingUp(method: string, failedCall: readonly Frame[], so
 }
 
 /** Whether a line returns something without `await`, from a `try` block. Indentation tells which blocks are around it. */
-function returnsUnawaitedInTry(place: Frame, sources: Sources): boolean {
+function returnsUnawaitedInTry(place: StackFrame, sources: LearnerSources): boolean {
   const text = sources.lineAt(place);
   if (!/\breturn\b/.test(text) || /\bawait\b/.test(text)) return false;
   for (let { line } = place, indent = Infinity; line > 0; line--) {

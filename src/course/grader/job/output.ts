@@ -1,7 +1,7 @@
 import { format } from 'node:util';
 import { counted } from '../../../shared/util/numbers.ts';
 import type { RealmOutput } from '../realm/host-bridge.ts';
-import type { Frame, GradeEvent } from '../verdict.ts';
+import type { StackFrame, GradeEvent } from '../verdict.ts';
 
 /** An output that discards everything, for runs that nobody reads. */
 export const SILENT: RealmOutput = { begin: () => undefined, print: () => undefined };
@@ -20,7 +20,7 @@ const LONGEST = 10_000;
  */
 export class Output implements RealmOutput {
   private readonly emit: (event: GradeEvent) => void;
-  private readonly refine: (frame: Frame) => Frame;
+  private readonly refine: (frame: StackFrame) => StackFrame;
   private readonly beginning = new Amount();
   private readonly end = new Amount();
   private readonly leftOut = new Amount();
@@ -28,7 +28,7 @@ export class Output implements RealmOutput {
   private heading: string | undefined;
   private isHeaded = true;
 
-  constructor(emit: (event: GradeEvent) => void, refine: (frame: Frame) => Frame) {
+  constructor(emit: (event: GradeEvent) => void, refine: (frame: StackFrame) => StackFrame) {
     this.emit = emit;
     this.refine = refine;
   }
@@ -42,7 +42,7 @@ export class Output implements RealmOutput {
     while (this.kept.length > 0) this.drop();
   }
 
-  print(values: readonly unknown[], frame: Frame | undefined, label: string): void {
+  print(values: readonly unknown[], frame: StackFrame | undefined, label: string): void {
     const text = shorten((label === '' ? '' : `[${label}] `) + format(...values));
     const printed: Printed = { kind: 'output', text, ...(frame && { location: placeOf(this.refine(frame)) }) };
     if (!this.beginning.isFull) {
@@ -113,6 +113,6 @@ function shorten(text: string): string {
   return kept.length === text.length ? text : `${kept}… [${counted(text.length - kept.length, 'more character')}]`;
 }
 
-function placeOf({ file, line, column }: Frame) {
+function placeOf({ file, line, column }: StackFrame) {
   return { file, line, column };
 }

@@ -9,9 +9,9 @@ import { truncate } from '../truncate.ts';
 import { summaryOf } from '../story.ts';
 import type { CaseResult, GradeEvent, RecordOrder } from '../verdict.ts';
 import { describeFailure } from './case-result.ts';
-import type { Sources } from './sources.ts';
+import type { LearnerSources } from './sources.ts';
 
-export interface Recorded {
+export interface RecordedCase {
   readonly id: string;
   readonly body: Cases[string] | undefined;
   /** The failure's seed, if it has one. */
@@ -28,8 +28,8 @@ export interface Recorded {
  */
 export function recordCase(
   realm: Realm,
-  { order, ...recorded }: Recorded,
-  sources: Sources,
+  { order, ...recorded }: RecordedCase,
+  sources: LearnerSources,
   emit: (event: GradeEvent) => void,
 ): CaseResult {
   const { id } = recorded;
@@ -46,7 +46,7 @@ export function recordCase(
 }
 
 /** What the replay of a failure has found. */
-export interface Explanation {
+export interface ReplayFindings {
   readonly account: Account | undefined;
   readonly clues: Clues | undefined;
 }
@@ -54,9 +54,9 @@ export interface Explanation {
 /** Explains the smallest run that `recordCase` emits; undefined if the case fails without a simulation. */
 export function explainSimulation(
   realm: Realm,
-  recorded: Omit<Recorded, 'order'>,
-  sources: Sources,
-): Explanation | undefined {
+  recorded: Omit<RecordedCase, 'order'>,
+  sources: LearnerSources,
+): ReplayFindings | undefined {
   let clues: Clues | undefined;
   const failing = createFailingRun(realm, recorded, sources, (tester) => (clues = tester.clues));
   if (!failing.isThere) return undefined;
@@ -66,8 +66,8 @@ export function explainSimulation(
 
 function createFailingRun(
   realm: Realm,
-  { body, seed, more, words }: Omit<Recorded, 'order'>,
-  sources: Sources,
+  { body, seed, more, words }: Omit<RecordedCase, 'order'>,
+  sources: LearnerSources,
   afterRun?: (tester: Tester) => void,
 ): FailingRun {
   let lastCalled: string | undefined;

@@ -30,7 +30,7 @@ import { Output, SILENT } from './output.ts';
 import { ProgramEnded, ProgramNotStarted } from '../realm/program-ended.ts';
 import { recordCase } from './record.ts';
 import type { RunContext, Sandbox } from './sandbox.ts';
-import { Sources } from './sources.ts';
+import { LearnerSources } from './sources.ts';
 import { loadTests } from './test-modules.ts';
 import { describeEnd, isEnd, Unfit, unfitAfter } from './unfit.ts';
 
@@ -45,7 +45,7 @@ export async function runJob(
   emit: (event: GradeEvent) => void,
   onFailing?: (id: string) => void,
 ): Promise<GradingOutcome> {
-  const sources = new Sources(job.sources, job.modules, job.entry, job.language);
+  const sources = new LearnerSources(job.sources, job.modules, job.entry, job.language);
   const wording = job.language ? createWording(job.language, job.sources) : <Text>(text: Text): Text => text;
   let hasFailed = false;
   let sandbox: Sandbox | undefined;
@@ -136,7 +136,7 @@ function runTopLevelTimers({ clock }: Bench, sandbox: Sandbox): readonly Learner
 /** Matches the names of errors that mean that a module can't be parsed or imported, or that Go's driver refuses it. */
 const LOAD_ERRORS = /^(?:Declaration|Import|ModuleNotFound|Syntax|Indentation|Tab)Error$/;
 
-function checkExports(bench: Bench, realm: Realm, job: Job, sources: Sources): void {
+function checkExports(bench: Bench, realm: Realm, job: Job, sources: LearnerSources): void {
   const loaded = bench.life.load().settled;
   if (!loaded) throw new Error('A module is loaded at once.');
   if (loaded.kind === 'returned') {

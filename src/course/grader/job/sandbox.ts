@@ -4,12 +4,12 @@ import type { RealmOutput } from '../realm/host-bridge.ts';
 import type { CompiledModule } from '../realm/program.ts';
 import type { Realm } from '../realm/realm.ts';
 import type { GradeEvent, Location } from '../verdict.ts';
-import type { Sources } from './sources.ts';
+import type { LearnerSources } from './sources.ts';
 
 /** The job and the means to run it, which every step of a run receives. */
 export interface RunContext {
   readonly job: Job;
-  readonly sources: Sources;
+  readonly sources: LearnerSources;
   readonly sandbox: Sandbox;
   readonly emit: (event: GradeEvent) => void;
 }

@@ -2,13 +2,13 @@ import { memberPattern, ownerPattern } from '../languages/declarations.ts';
 import type { Language } from '../languages/language.ts';
 import { escapeRegExp } from '../patterns.ts';
 import type { CompiledModule } from '../realm/program.ts';
-import type { Frame, Location, SourceFile } from '../verdict.ts';
+import type { StackFrame, Location, SourceFile } from '../verdict.ts';
 
 /**
  * The learner's files, to point at places in them. Compilation keeps the lines. Columns change, and are found again by
  * the text.
  */
-export class Sources {
+export class LearnerSources {
   readonly files: readonly SourceFile[];
   readonly language: Language | null;
   private readonly original = new Map<string, readonly string[]>();
@@ -38,7 +38,7 @@ export class Sources {
     return { ...place, column: findColumn(written, run, place.column) };
   }
 
-  refineAll(frames: readonly Frame[]): Frame[] {
+  refineAll(frames: readonly StackFrame[]): StackFrame[] {
     return frames.map((frame) => this.refine(frame));
   }
 

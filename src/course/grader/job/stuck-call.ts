@@ -3,8 +3,8 @@ import { listed } from '../../../shared/util/text.ts';
 import type { StuckCall } from '../grading/clues.ts';
 import { formatInline } from '../grading/words.ts';
 import { nameIn } from '../languages/language.ts';
-import type { CaseResult, Frame } from '../verdict.ts';
-import type { Sources } from './sources.ts';
+import type { CaseResult, StackFrame } from '../verdict.ts';
+import type { LearnerSources } from './sources.ts';
 
 const MAX_PLACES = 3;
 
@@ -14,12 +14,12 @@ const RETRY_HINT =
 /** The `message` is a paragraph to follow the failure's own. Without a `location`, it says only which call is meant. */
 export function describeStuckCall(
   stuck: StuckCall,
-  sources: Sources,
+  sources: LearnerSources,
 ): Pick<CaseResult, 'message' | 'location' | 'hint'> {
   const { own, others, timer } = stuck;
   const call = nameCall(stuck, sources);
   // Engines disagree about the column of an await.
-  const locate = ({ file, line }: Frame) => ({
+  const locate = ({ file, line }: StackFrame) => ({
     file,
     line,
     column: Math.max(0, sources.lineAt({ file, line, column: 1 }).search(/\S/)) + 1,
@@ -43,7 +43,7 @@ export function describeStuckCall(
   return { message: `${call} ${where}${from}.${elsewhere}`, location: locate(first) };
 }
 
-function nameCall({ entry: { name, values }, ordinal }: StuckCall, { language }: Sources): string {
+function nameCall({ entry: { name, values }, ordinal }: StuckCall, { language }: LearnerSources): string {
   const method = nameIn(language, name);
   const which = `test’s ${formatOrdinal(ordinal)} call of ${method}()`;
   return values.length === 0 ? `The ${which}` : `${method}(${values.map(formatInline).join(', ')}), the ${which},`;
@@ -55,10 +55,10 @@ function formatOrdinal(number: number): string {
 }
 
 /** Lists the innermost line of each stack, without repeats. */
-function listPlaces(stacks: readonly (readonly Frame[])[]): readonly string[] {
+function listPlaces(stacks: readonly (readonly StackFrame[])[]): readonly string[] {
   return [...new Set(stacks.map(([frame]) => formatPlace(frame!)))].slice(0, MAX_PLACES);
 }
 
-function formatPlace({ file, line }: Frame): string {
+function formatPlace({ file, line }: StackFrame): string {
   return `${file}:${line}`;
 }

@@ -8,8 +8,8 @@ import type { Job, ProgramCommand } from '../messages.ts';
 import type { SourceFile } from '../verdict.ts';
 import { entryFor, restore, save } from './build-cache.ts';
 import { BUILD_MS, explainBuildFailure, unableToWrite, type BuildFailure } from './build-failure.ts';
-import { fillCommand, sharedFolderOf, withSourceList, type Start, type Tools } from './command.ts';
-import { isUnchanged, takeSnapshot, type Snapshot } from './folder-snapshot.ts';
+import { fillCommand, sharedFolderOf, withSourceList, type ProgramStart, type Tools } from './command.ts';
+import { isUnchanged, takeSnapshot, type FolderSnapshot } from './folder-snapshot.ts';
 import { DRIVER_PACKAGE } from './java-source.ts';
 import type { Project } from './projects/layout.ts';
 import { ResidentCompiler } from './resident-compiler.ts';
@@ -18,7 +18,7 @@ import { ResidentCompiler } from './resident-compiler.ts';
 export interface BuildOrder {
   readonly tools: Tools;
   readonly project: Project;
-  readonly start: Start;
+  readonly start: ProgramStart;
 }
 
 export type Built =
@@ -39,7 +39,7 @@ export class BuildFolder {
   private readonly options: FolderOptions;
   private readonly prepared = new Map<string, Promise<Ending>>();
   /** The files of each finished build, by their folder. */
-  private readonly snapshots = new Map<string, Snapshot>();
+  private readonly snapshots = new Map<string, FolderSnapshot>();
   /** The resident compiler of the installation that was used last. */
   private resident: { readonly key: string; readonly compiler: ResidentCompiler } | undefined;
   private root: Promise<string> | undefined;

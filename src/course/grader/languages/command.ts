@@ -29,7 +29,7 @@ const PASSED_ON = [
 ];
 
 /** How to start a program. */
-export interface Start {
+export interface ProgramStart {
   /** The memory limit in megabytes. */
   readonly memory: number;
   /** The debugger's own program or package; empty for none. */
@@ -38,7 +38,7 @@ export interface Start {
   readonly exports?: readonly string[];
 }
 
-export const USUAL_START: Start = { memory: 256, tool: '' };
+export const USUAL_START: ProgramStart = { memory: 256, tool: '' };
 
 /** A language as it is installed on this machine. */
 export interface Tools {
@@ -54,7 +54,7 @@ export function fillCommand(
   [file = '', ...args]: readonly string[],
   solution: string,
   { entry, copies }: Pick<Project, 'entry' | 'copies'>,
-  { memory, tool }: Start = USUAL_START,
+  { memory, tool }: ProgramStart = USUAL_START,
 ): ProgramCommand {
   const { language, installation, driver } = tools;
   const values = new Map([

@@ -4,14 +4,14 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 
 /** Files with their sizes and times, which are quick enough to compare before every run. */
-export type Snapshot = readonly (readonly [file: string, stamp: string])[];
+export type FolderSnapshot = readonly (readonly [file: string, stamp: string])[];
 
-export async function takeSnapshot(folder: string): Promise<Snapshot> {
+export async function takeSnapshot(folder: string): Promise<FolderSnapshot> {
   return Promise.all((await listFiles(folder)).map(async (file) => [file, await readStamp(file)] as const));
 }
 
 /** Ignores new files, because a program may write some into its own folder. */
-export async function isUnchanged(snapshot: Snapshot): Promise<boolean> {
+export async function isUnchanged(snapshot: FolderSnapshot): Promise<boolean> {
   const stamps = await Promise.all(snapshot.map(([file]) => readStamp(file).catch(() => undefined)));
   return snapshot.every(([, stamp], index) => stamp === stamps[index]);
 }

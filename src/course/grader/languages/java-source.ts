@@ -2,8 +2,9 @@
  * Adapts everyday Java to the simulation before it is compiled: clocks, random numbers, threads and locks become their
  * twins in virtual time (`java/Dsim*.java`). Every line keeps its number.
  */
+import type { TextEdit } from '../../../shared/util/text-positions.ts';
 import type { SourceFile } from '../verdict.ts';
-import { applyEdits, blank, listCaptures, findClosingBracket, type Edit } from './source-text.ts';
+import { applyEdits, blank, listCaptures, findClosingBracket } from './source-text.ts';
 
 /** The driver is compiled into this package, because no class in a package could see it without one. */
 export const DRIVER_PACKAGE = 'dsimdriver';
@@ -234,6 +235,6 @@ function replaceMonitors(source: string): string {
   return applyEdits(text, edits);
 }
 
-function insertion(at: number, text: string): Edit {
+function insertion(at: number, text: string): TextEdit {
   return { start: at, end: at, text };
 }

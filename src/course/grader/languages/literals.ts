@@ -6,13 +6,13 @@ export type Literal =
   /** A string's text keeps its escapes, but not its quotes. */
   | { readonly kind: 'string'; readonly text: string }
   | { readonly kind: 'list' | 'set'; readonly items: readonly Literal[] }
-  | { readonly kind: 'object' | 'map'; readonly entries: readonly Entry[] };
+  | { readonly kind: 'object' | 'map'; readonly entries: readonly LiteralEntry[] };
 
 /**
  * An entry of an object literal. Without a value, it is a name alone as in `{ term, command }`, or stands for entries
  * that were left out.
  */
-export type Entry = readonly [key: Literal, value?: Literal];
+export type LiteralEntry = readonly [key: Literal, value?: Literal];
 
 export const LEFT_OUT = '…';
 
@@ -68,7 +68,7 @@ class Reader {
   }
 
   private entries(kind: 'object' | 'map', separator: RegExp, depth: number): Literal | undefined {
-    const entries = this.until(/\}/y, (): Entry | undefined => {
+    const entries = this.until(/\}/y, (): LiteralEntry | undefined => {
       const key = this.value(depth + 1, true);
       if (!key || this.isCut || !this.take(separator)) return key?.kind === 'word' ? [key] : undefined;
       const value = this.value(depth + 1, true);

@@ -1,5 +1,5 @@
 /** Writes values as a language does. */
-import { LEFT_OUT, type Entry, type Literal } from './literals.ts';
+import { LEFT_OUT, type LiteralEntry, type Literal } from './literals.ts';
 import { findRecordType, hasFields, isSameName, type RecordType } from './records.ts';
 
 /** The text before a value's parts, between them, and after them. */
@@ -65,11 +65,11 @@ export class LiteralWriter {
   }
 
   /** Writes an object as one of the program's record types. Returns undefined if the program has no type for it. */
-  private record(entries: readonly Entry[], mayWrap: boolean): string | undefined {
+  private record(entries: readonly LiteralEntry[], mayWrap: boolean): string | undefined {
     const { records } = this.declared;
     // In a message between nodes, the field `kind` names the type.
     const kind = entries.find(([key]) => textOf(key) === 'kind');
-    const keysOf = (some: readonly Entry[]): readonly string[] =>
+    const keysOf = (some: readonly LiteralEntry[]): readonly string[] =>
       some.map(([key]) => textOf(key)).filter((key) => key !== LEFT_OUT);
     const others = entries.filter((entry) => entry !== kind);
     const named = records.find((each) => isSameName(each.name, textOf(kind?.[1])) && hasFields(each, keysOf(others)));
@@ -90,7 +90,7 @@ export class LiteralWriter {
     return type.name + enclose(this.notation.record, parts, mayWrap);
   }
 
-  private map(entries: readonly Entry[], hasTextKeys: boolean, mayWrap: boolean): string {
+  private map(entries: readonly LiteralEntry[], hasTextKeys: boolean, mayWrap: boolean): string {
     const parts = entries.map(([key, value]) => {
       if (!value) return textOf(key);
       const isBare = this.notation.hasBareKeys && /^[\w-]+$/.test(textOf(key));

@@ -10,7 +10,7 @@ import type { ProgramCommand } from '../messages.ts';
 import type { SourceFile } from '../verdict.ts';
 import { findMissingEntry, unableAfter, type BuildFailure } from './build-failure.ts';
 import { BuildFolder, type BuildOrder, type Built, type FolderOptions } from './build-folder.ts';
-import { USUAL_START, type Start, type Tools } from './command.ts';
+import { USUAL_START, type ProgramStart, type Tools } from './command.ts';
 import { findForbidden } from './forbidden.ts';
 import type { Language } from './language.ts';
 import type { Project } from './projects/layout.ts';
@@ -81,7 +81,7 @@ export class ProgramBuilder {
   async build(
     language: Language,
     files: readonly SourceFile[],
-    start: Start = USUAL_START,
+    start: ProgramStart = USUAL_START,
     onWithdrawn?: () => void,
   ): Promise<Built> {
     const { pruned, ...project } = findProject(language, files, start.exports ?? []);
@@ -139,7 +139,7 @@ export class ProgramBuilder {
   private async buildProject(
     language: Language,
     project: Project,
-    start: Start,
+    start: ProgramStart,
     onWithdrawn?: () => void,
   ): Promise<Built> {
     const tools = await this.toolsOf(language);

@@ -1,14 +1,9 @@
 /** Reads and edits source code with braces, so that every line keeps its number. */
-
-export interface Edit {
-  readonly start: number;
-  readonly end: number;
-  readonly text: string;
-}
+import type { TextEdit } from '../../../shared/util/text-positions.ts';
 
 export const blank = (text: string): string => text.replace(/[^\r\n]/g, ' ');
 
-export function applyEdits(text: string, edits: readonly Edit[]): string {
+export function applyEdits(text: string, edits: readonly TextEdit[]): string {
   let result = text;
   for (const { start, end, text: added } of edits.toSorted((one, other) => other.start - one.start))
     result = result.slice(0, start) + added + result.slice(end);

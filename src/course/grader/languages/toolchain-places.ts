@@ -8,14 +8,14 @@ import { USUAL_FOLDERS } from './usual-folders.ts';
 /** Environment variables. */
 export type Variables = Readonly<Record<string, string | undefined>>;
 
-export interface Candidate {
+export interface ToolchainCandidate {
   readonly command: readonly string[];
   /** Whether the PATH leads to it. Otherwise, a variable such as `GOROOT` may belong to another installation. */
   readonly isOnPath: boolean;
 }
 
 /** A program or an installation's folder that the user has named. */
-export interface Choice {
+export interface NamedToolchain {
   readonly place: string;
   /** Where the user has named it, as the subject of a sentence. */
   readonly origin: string;
@@ -30,7 +30,7 @@ function variableFor(id: string): string {
 }
 
 /** Reads the user's choice for a language. @param chosen variables that replace those of the environment */
-export function readChoices(id: string, chosen: Variables = {}): readonly Choice[] {
+export function readChoices(id: string, chosen: Variables = {}): readonly NamedToolchain[] {
   const variable = variableFor(id);
   const read = variable in chosen ? (name: string) => chosen[name] : readVariable;
   const origins = listIn(read(`${variable}_ORIGINS`));
@@ -38,8 +38,8 @@ export function readChoices(id: string, chosen: Variables = {}): readonly Choice
 }
 
 /** Writes choices as the variables that `readChoices` reads, so that they also reach threads and terminals. */
-export function writeChoices(id: string, choices: readonly Choice[]): Readonly<Record<string, string>> {
-  const list = (key: keyof Choice): string => choices.map((choice) => choice[key]).join(path.delimiter);
+export function writeChoices(id: string, choices: readonly NamedToolchain[]): Readonly<Record<string, string>> {
+  const list = (key: keyof NamedToolchain): string => choices.map((choice) => choice[key]).join(path.delimiter);
   return choices.length === 0
     ? {}
     : { [variableFor(id)]: list('place'), [`${variableFor(id)}_ORIGINS`]: list('origin') };
@@ -53,7 +53,7 @@ export function readVariable(name: string): string | undefined {
 }
 
 /** Finds the programs that a choice may mean. */
-export function* findChosen({ commands }: Toolchain, place: string): Generator<Candidate> {
+export function* findChosen({ commands }: Toolchain, place: string): Generator<ToolchainCandidate> {
   const name = path.basename(place);
   if (name === place) yield* lookIn(listPath(), true, [[name]]);
   else {
@@ -66,8 +66,8 @@ export function* findChosen({ commands }: Toolchain, place: string): Generator<C
  * Finds what is on the PATH, in a variable such as `JAVA_HOME`, and in the usual folders. It only looks as far as the
  * caller asks.
  */
-export function* findCandidates(id: string, { commands, versioned, home }: Toolchain): Generator<Candidate> {
-  function* search(folders: readonly string[], isOnPath: boolean): Generator<Candidate> {
+export function* findCandidates(id: string, { commands, versioned, home }: Toolchain): Generator<ToolchainCandidate> {
+  function* search(folders: readonly string[], isOnPath: boolean): Generator<ToolchainCandidate> {
     yield* lookIn(folders, isOnPath, commands);
     if (versioned === undefined) return;
     const pattern = new RegExp(String.raw`${versioned}(?:\.exe)?$`);
@@ -81,7 +81,11 @@ export function* findCandidates(id: string, { commands, versioned, home }: Toolc
   for (const pattern of process.platform === 'win32' ? own : [...own, ...unix]) yield* search(expand(pattern), false);
 }
 
-function* lookIn(folders: readonly string[], isOnPath: boolean, commands: Toolchain['commands']): Generator<Candidate> {
+function* lookIn(
+  folders: readonly string[],
+  isOnPath: boolean,
+  commands: Toolchain['commands'],
+): Generator<ToolchainCandidate> {
   for (const [name = '', ...args] of commands)
     for (const folder of folders) {
       const file = path.join(folder, withExtension(name));

@@ -11,7 +11,7 @@ import {
   mayBeProgram,
   readChoices,
   withExtension,
-  type Candidate,
+  type ToolchainCandidate,
   type Variables,
 } from './toolchain-places.ts';
 
@@ -93,7 +93,7 @@ export async function findToolchainProblem(language: Language, chosen?: Variable
 
 /** Examines candidates until one fits. Without one, it returns the first that is too old, and the first that fails. */
 async function search(
-  candidates: Iterable<Candidate>,
+  candidates: Iterable<ToolchainCandidate>,
   toolchain: Toolchain,
 ): Promise<{ readonly found?: Found; readonly tooOld?: string | undefined; readonly broken?: Broken | undefined }> {
   let tooOld: string | undefined;
@@ -109,7 +109,7 @@ async function search(
 
 /** Asks a program for its version and its place. The `python3` of Windows may only point to the Microsoft Store. */
 async function examine(
-  { command, isOnPath }: Candidate,
+  { command, isOnPath }: ToolchainCandidate,
   { commands, probe, home }: Toolchain,
 ): Promise<Found | Broken> {
   const hides = isOnPath ? undefined : home;

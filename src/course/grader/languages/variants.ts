@@ -5,7 +5,7 @@
  *     The promise rejects.<!-- python: The call raises an exception. --><!-- java, go: The call fails. -->
  */
 
-export interface Variant {
+export interface LanguageVariant {
   /** The ids of its languages. */
   readonly languages: readonly string[];
   readonly text: string;
@@ -16,7 +16,7 @@ export interface Variant {
 /** A piece of a text. Only statements have variants. */
 export interface Passage {
   readonly text: string;
-  readonly variants: readonly Variant[];
+  readonly variants: readonly LanguageVariant[];
 }
 
 /** Matches a comment that begins like a variant. It may also be a note of the author's: `<!-- todo: … -->`. */
@@ -36,7 +36,7 @@ function maskCode(text: string): string {
 }
 
 /** Finds all comments that have the form of a variant, whichever languages they name. */
-export function findLabeledComments(text: string): readonly (Variant & { readonly end: number })[] {
+export function findLabeledComments(text: string): readonly (LanguageVariant & { readonly end: number })[] {
   return [...maskCode(text).matchAll(LABELED)].map(({ 0: whole, 1: labels = '', 2: body = '', index }) => ({
     languages: labels.split(/, */),
     text: body.trim(),
@@ -47,7 +47,7 @@ export function findLabeledComments(text: string): readonly (Variant & { readonl
 
 /** Splits a text into statements with their variants, and what lies between. @param known the ids of all languages */
 export function splitIntoPassages(text: string, known: readonly string[]): readonly Passage[] {
-  const passages: { text: string; variants: Variant[] }[] = [];
+  const passages: { text: string; variants: LanguageVariant[] }[] = [];
   let position = 0;
   for (const { end, ...variant } of findLabeledComments(text)) {
     if (!variant.languages.some((id) => known.includes(id))) continue;

@@ -1,4 +1,4 @@
-import type { Frame } from '../verdict.ts';
+import type { StackFrame } from '../verdict.ts';
 import type { HostBridge, WireError, WireOutcome } from './bridge.ts';
 import { GradingError } from './grading-error.ts';
 import type { LearnerError } from './learner-error.ts';
@@ -13,7 +13,7 @@ import { decode, encode, PromiseRef } from './wire.ts';
 export interface RealmOutput {
   /** Begins the output of another run, for example with another seed. */
   begin(run: string): void;
-  print(values: readonly unknown[], frame: Frame | undefined, label: string): void;
+  print(values: readonly unknown[], frame: StackFrame | undefined, label: string): void;
 }
 
 /** A function of the test that learner code can call. It must not call learner code itself. */
@@ -30,7 +30,7 @@ interface BridgeHost {
   clockReads: number;
   called: (...values: never[]) => unknown;
   callbackAt(id: number): Callback | undefined;
-  framesOf(stack: string): readonly Frame[];
+  framesOf(stack: string): readonly StackFrame[];
   errorOf(error: WireError, where?: string): LearnerError;
   taskEnded(life: number, task: number, outcome: WireOutcome): void;
   throwLater(error: LearnerError): void;

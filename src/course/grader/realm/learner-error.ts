@@ -1,4 +1,4 @@
-import type { Frame } from '../verdict.ts';
+import type { StackFrame } from '../verdict.ts';
 import { GradingError } from './grading-error.ts';
 import type { ErrorValue } from './wire.ts';
 
@@ -6,13 +6,13 @@ import type { ErrorValue } from './wire.ts';
 export class LearnerError extends GradingError {
   readonly thrown: ErrorValue;
   /** Frames in the learner's files, innermost first. */
-  readonly frames: readonly Frame[];
+  readonly frames: readonly StackFrame[];
   /** The circumstances, which follow the message. */
   readonly where: string;
   /** The export or method that ended with this error at the moment when the test failed one of its calls. */
   gaveUpIn: string | undefined;
 
-  constructor(thrown: ErrorValue, frames: readonly Frame[], where = '') {
+  constructor(thrown: ErrorValue, frames: readonly StackFrame[], where = '') {
     super(`${thrown.name}${thrown.message && `: ${thrown.message}`}${where}`);
     this.thrown = thrown;
     this.frames = frames;

@@ -1,9 +1,9 @@
 import { isSyncTimer, SYNC_TIMER } from '../../../engine/sim/timer.ts';
-import type { Frame } from '../verdict.ts';
+import type { StackFrame } from '../verdict.ts';
 import type { GuestBridge, WireOutcome, WireWait } from './bridge.ts';
 import { Misuse } from './grading-error.ts';
 import type { Machine } from './machine.ts';
-import { Task, type Settled } from './task.ts';
+import { LearnerCall, type Settled } from './task.ts';
 import { encode } from './wire.ts';
 
 /** Separates the guest's own timers from those that learner code names. */
@@ -30,28 +30,28 @@ const MIN_WAKE_UPS = 8;
 /** Where a call that hasn't returned stands. Each stack has at least one frame, and begins with the innermost. */
 export interface Standstill {
   /** Where the call waits. */
-  readonly own: readonly (readonly Frame[])[];
+  readonly own: readonly (readonly StackFrame[])[];
   /** Where other code of its life waits. */
-  readonly others: readonly (readonly Frame[])[];
+  readonly others: readonly (readonly StackFrame[])[];
   /** The line of the timer that keeps firing. */
-  readonly timer: Frame | undefined;
+  readonly timer: StackFrame | undefined;
 }
 
 /** What has led to a promise or a timer. */
 interface Origin {
   /** If this method's code hangs after the wait, it is named. */
   readonly method: string | undefined;
-  readonly owner: Task | undefined;
+  readonly owner: LearnerCall | undefined;
 }
 
 /** Receives each task whose value is the result of an export or a method, before the task begins. */
-export type ResultWatcher = (name: string, task: Task) => void;
+export type ResultWatcher = (name: string, task: LearnerCall) => void;
 
 /** What a life needs from the realm that runs its code. */
 interface LifeHost {
   entered: string | undefined;
   callCount: number;
-  readonly watchCall: ((name: string, begin: () => Task) => Task) | undefined;
+  readonly watchCall: ((name: string, begin: () => LearnerCall) => LearnerCall) | undefined;
   readonly resultWatchers: ReadonlySet<ResultWatcher>;
   event<Result extends WireOutcome | void>(
     life: Life,
@@ -59,8 +59,8 @@ interface LifeHost {
     onOutcome?: (outcome: Result) => void,
   ): Result;
   settledBy(outcome: WireOutcome): Settled;
-  callSites(): readonly Frame[];
-  framesOf(stack: string): readonly Frame[];
+  callSites(): readonly StackFrame[];
+  framesOf(stack: string): readonly StackFrame[];
   end(life: Life): void;
 }
 
@@ -72,9 +72,9 @@ export class Life {
   readonly id: number;
   readonly machine: Machine;
   /** The call that has led to the latest event, directly or through its timers and promises. */
-  owner: Task | undefined;
+  owner: LearnerCall | undefined;
   private readonly realm: LifeHost;
-  private readonly tasks = new Map<number, Task>();
+  private readonly tasks = new Map<number, LearnerCall>();
   /** The class of each object, by its handle. */
   private readonly classes = new Map<number, string>();
   private lastPromise = 0;
@@ -95,7 +95,7 @@ export class Life {
   }
 
   /** Loads the entry module. The task's value is the list of the names that it exports. */
-  load(): Task {
+  load(): LearnerCall {
     return this.task((guest) => guest.load(this.id));
   }
 
@@ -115,52 +115,52 @@ export class Life {
   }
 
   /** Calls an exported function. */
-  call(name: string, values: readonly unknown[]): Task {
+  call(name: string, values: readonly unknown[]): LearnerCall {
     const text = encode(values);
     return this.enter(name, (guest) => guest.call(this.id, name, text));
   }
 
   /** @param optional an object without the method is no error */
-  invoke(handle: number, method: string, values: readonly unknown[], optional = false): Task {
+  invoke(handle: number, method: string, values: readonly unknown[], optional = false): LearnerCall {
     return this.invokeText(handle, method, encode(values), optional);
   }
 
   /** @param values wire text of an array */
-  invokeText(handle: number, method: string, values: string, optional = false): Task {
+  invokeText(handle: number, method: string, values: string, optional = false): LearnerCall {
     return this.enter(`${this.classes.get(handle)}.${method}`, (guest) =>
       guest.invoke(this.id, handle, method, values, optional),
     );
   }
 
   /** Reads a field or getter. */
-  get(handle: number, property: string): Task {
+  get(handle: number, property: string): LearnerCall {
     return this.look(handle, property, (guest) => guest.get(this.id, handle, property));
   }
 
   /** Keeps a value in the learner's realm. The task's value is its handle. */
-  hold(value: unknown): Task {
+  hold(value: unknown): LearnerCall {
     const text = encode(value);
     return this.task((guest) => guest.hold(this.id, text));
   }
 
   /** Calls a method and keeps the result. The task's value is its handle. */
-  invokeAndHold(handle: number, method: string, values: readonly unknown[]): Task {
+  invokeAndHold(handle: number, method: string, values: readonly unknown[]): LearnerCall {
     const text = encode(values);
     return this.enter(
       `${this.classes.get(handle)}.${method}`,
       (guest) => guest.invokeAndHold(this.id, handle, method, text),
       // The value of this task is a handle, so watchers get the result from `held`.
-      new Task(),
+      new LearnerCall(),
     );
   }
 
   /** The current state of a kept value. @param name of the method that returned it */
-  held(handle: number, name = ''): Task {
+  held(handle: number, name = ''): LearnerCall {
     return this.task((guest) => guest.held(this.id, handle), this.watchedTask(name));
   }
 
   /** The result of an object's `inspect()`, or else its enumerable fields. */
-  show(handle: number): Task {
+  show(handle: number): LearnerCall {
     return this.look(handle, 'inspect', (guest) => guest.show(this.id, handle));
   }
 
@@ -227,7 +227,7 @@ export class Life {
   }
 
   /** Finds out where a pending task stands. None of the learner's code runs. */
-  examine(task: Task): Standstill {
+  examine(task: LearnerCall): Standstill {
     const waits = (JSON.parse(this.event((guest) => guest.stacks(this.id))) as readonly WireWait[])
       .map(({ stack, task: id = NaN, owner, hasTimer }) => ({
         // V8 adds the callers that await a function, and QuickJS doesn't. They are waits of their own.
@@ -270,7 +270,7 @@ export class Life {
     this.machine.observe?.({ kind: 'synced', promise, writes: covered });
   }
 
-  private enter(name: string, call: (guest: GuestBridge) => WireOutcome, task = this.watchedTask(name)): Task {
+  private enter(name: string, call: (guest: GuestBridge) => WireOutcome, task = this.watchedTask(name)): LearnerCall {
     this.realm.entered = name;
     task.number = ++this.realm.callCount;
     this.owner = task;
@@ -291,7 +291,7 @@ export class Life {
   }
 
   /** Reads an object. That only counts as a call while it runs. */
-  private look(handle: number, member: string, call: (guest: GuestBridge) => WireOutcome): Task {
+  private look(handle: number, member: string, call: (guest: GuestBridge) => WireOutcome): LearnerCall {
     const { entered } = this.realm;
     this.realm.entered = `${this.classes.get(handle)}.${member}`;
     const task = this.task(call, this.watchedTask(this.realm.entered));
@@ -299,13 +299,13 @@ export class Life {
     return task;
   }
 
-  private watchedTask(name: string): Task {
-    const task = new Task();
+  private watchedTask(name: string): LearnerCall {
+    const task = new LearnerCall();
     for (const watch of this.realm.resultWatchers) watch(name, task);
     return task;
   }
 
-  private task(call: (guest: GuestBridge) => WireOutcome, task = new Task()): Task {
+  private task(call: (guest: GuestBridge) => WireOutcome, task = new LearnerCall()): LearnerCall {
     this.event(call, (outcome) => {
       task.isAwaited = outcome.startsWith('p');
       if (task.isAwaited) this.tasks.set(Number(outcome.slice(1)), task);

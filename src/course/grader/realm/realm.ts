@@ -2,7 +2,7 @@
  * Runs learner code and its lives. Each call is one event: the call and all of its consequences run before control
  * returns.
  */
-import type { Frame } from '../verdict.ts';
+import type { StackFrame } from '../verdict.ts';
 import type { GuestBridge, WireError, WireOutcome } from './bridge.ts';
 import { Misuse } from './grading-error.ts';
 import { createHostBridge, type Callback, type RealmOutput } from './host-bridge.ts';
@@ -12,7 +12,7 @@ import type { Machine } from './machine.ts';
 import type { Program, RunFacts, Runtime } from './runtime.ts';
 import { parseFrames } from './stack.ts';
 import { SwallowedErrors } from './swallowed-errors.ts';
-import type { Settled, Task } from './task.ts';
+import type { Settled, LearnerCall } from './task.ts';
 import { TimeUp } from './time-up.ts';
 import { decode, encode, ErrorValue } from './wire.ts';
 
@@ -26,7 +26,7 @@ export class Realm implements RunFacts {
   /** Whether to ignore an uncaught exception in this run. */
   passOver: (error: LearnerError) => boolean = () => false;
   /** Wraps each call of an export or a method. */
-  watchCall: ((name: string, begin: () => Task) => Task) | undefined;
+  watchCall: ((name: string, begin: () => LearnerCall) => LearnerCall) | undefined;
   /** How many exports and methods have been called. */
   callCount = 0;
   readonly resultWatchers = new Set<ResultWatcher>();
@@ -190,12 +190,12 @@ export class Realm implements RunFacts {
   }
 
   /** The lines of the learner's code that are calling the host, the innermost first. */
-  callSites(): readonly Frame[] {
+  callSites(): readonly StackFrame[] {
     return this.framesOf(this.guest.stackAt(this.called));
   }
 
   /** The frames of the learner's files in a stack, the innermost first. */
-  framesOf(stack: string): readonly Frame[] {
+  framesOf(stack: string): readonly StackFrame[] {
     const frames = parseFrames(stack, this.program.files, this.program.respell);
     return this.program.locate?.(frames) ?? frames;
   }

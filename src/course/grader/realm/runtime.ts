@@ -1,5 +1,5 @@
 /** The interface to learner code in any language. */
-import type { Frame } from '../verdict.ts';
+import type { StackFrame } from '../verdict.ts';
 import type { GuestBridge, HostBridge } from './bridge.ts';
 
 export interface Program {
@@ -14,7 +14,7 @@ export interface Program {
   /** Whether the program runs in a process of its own. */
   readonly isRemote?: boolean;
   /** Corrects the frames of a stack, if the code that runs differs from the modules. */
-  locate?(frames: readonly Frame[]): readonly Frame[];
+  locate?(frames: readonly StackFrame[]): readonly StackFrame[];
   /** Called before each event, with the method whose code it runs, and the real time in milliseconds. */
   readonly onEvent?: ((method: string | undefined, now: number) => void) | undefined;
   /** Starts the program again, with fresh module state. */

@@ -1,5 +1,5 @@
 /** Finds the frames of the learner's own files in an error's stack. */
-import type { Frame } from '../verdict.ts';
+import type { StackFrame } from '../verdict.ts';
 
 const FRAME = /^\s+at (?:(?:async )?(.*?) \()?(.*?):(\d+):(\d+)\)?$/;
 
@@ -13,7 +13,7 @@ export function parseFrames(
   stack: string,
   files: ReadonlyMap<string, string>,
   respell = (name: string): string => name,
-): Frame[] {
+): StackFrame[] {
   return stack.split('\n').flatMap((text) => {
     const match = FRAME.exec(text);
     const file = match && files.get(respell(match[2] ?? ''));

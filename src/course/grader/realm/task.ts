@@ -1,4 +1,4 @@
-import type { Frame } from '../verdict.ts';
+import type { StackFrame } from '../verdict.ts';
 import type { LearnerError } from './learner-error.ts';
 
 /** How a learner's call ended. */
@@ -7,7 +7,7 @@ export type Settled =
   | { readonly kind: 'threw'; readonly error: LearnerError };
 
 /** A call of learner code, which may still be running in virtual time. */
-export class Task {
+export class LearnerCall {
   /** Whether a promise was returned. */
   isAwaited = false;
   /** Its number among the calls of exports and methods in its realm, from 1. */
@@ -15,7 +15,7 @@ export class Task {
   /** How many of the timers that it has led to have fired. */
   wakeUps = 0;
   /** The line that has set a recent one of those timers, if that is known. */
-  timerPlace: Frame | undefined;
+  timerPlace: StackFrame | undefined;
   private end: Settled | undefined;
   private readonly watchers: ((settled: Settled) => void)[] = [];
 

@@ -9,7 +9,7 @@ const MEGABYTE = 1024 * 1024;
  * The time and memory of a job. A browser doesn't tell processor time, so elapsed time counts. A single call into
  * learner code gets the exercise's own limit, so an endless loop is reported as soon as in a child process.
  */
-export class Budget {
+export class JobBudget {
   /** The limit on a realm's heap, in bytes. */
   readonly bytes: number;
   private readonly milliseconds: number;

@@ -4,7 +4,7 @@ import binary from 'quickjs-wasi/quickjs.wasm';
 import { GUEST_FILE, guestSource } from '../realm/guest/source.ts';
 import { codeError, PREFIX, wrapModule, type CompiledModule } from '../realm/program.ts';
 import { parseFrames } from '../realm/stack.ts';
-import type { Frame } from '../verdict.ts';
+import type { StackFrame } from '../verdict.ts';
 import { locateAll, MarkedModule } from './marked-module.ts';
 
 declare const WebAssembly: { compile(bytes: Uint8Array): Promise<object> };
@@ -16,7 +16,7 @@ export interface Bytecode {
   /** The wrapper of each of the learner's modules, by its path. */
   readonly modules: ReadonlyMap<string, Uint8Array>;
   /** Finds the frames of a stack in the modules' own code. */
-  readonly locate: (frames: readonly Frame[]) => readonly Frame[];
+  readonly locate: (frames: readonly StackFrame[]) => readonly StackFrame[];
 }
 
 /** Compiling QuickJS begins when the worker starts, which is often long before its job comes. */

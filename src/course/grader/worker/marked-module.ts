@@ -1,18 +1,18 @@
 /** A module with marks (`marks.ts`), whose frames in a stack of QuickJS can be told as V8 would tell them. */
 import { parse } from '@babel/parser';
 import type { Class, Node } from '@babel/types';
-import type { Frame } from '../verdict.ts';
-import { CLOSING, marksOf, OPENING, type Insertion, type Position, type Site } from './marks.ts';
+import type { StackFrame } from '../verdict.ts';
+import { CLOSING, marksOf, OPENING, type Insertion, type BabelPosition, type CallSite } from './marks.ts';
 
 /** A function, and the class or object whose method it is. */
 interface Scope {
-  readonly start: Position;
-  readonly end: Position;
+  readonly start: BabelPosition;
+  readonly end: BabelPosition;
   readonly owner: string | undefined;
 }
 
 /** A stack of QuickJS as V8 would report it. @param modules by their paths */
-export function locateAll(frames: readonly Frame[], modules: ReadonlyMap<string, MarkedModule>): Frame[] {
+export function locateAll(frames: readonly StackFrame[], modules: ReadonlyMap<string, MarkedModule>): StackFrame[] {
   const located = frames.flatMap((frame) => modules.get(frame.file)?.locate(frame) ?? []);
   // The stack of an error begins where it is made, not in the constructors of its class.
   const made = located.findIndex(({ isSuper }) => !isSuper);
@@ -29,7 +29,7 @@ export class MarkedModule {
   /** The module's functions. Inner ones follow outer ones. */
   private readonly scopes: Scope[] = [];
   /** The constructors that classes inherit, by the name of the class. They have no code to mark. */
-  private readonly inherited = new Map<string, Site>();
+  private readonly inherited = new Map<string, CallSite>();
 
   constructor(code: string) {
     const found: Insertion[] = [{ at: { line: 1, column: 0 }, text: OPENING }];
@@ -43,7 +43,7 @@ export class MarkedModule {
     this.script = this.lines.join('') + CLOSING;
   }
 
-  locate(frame: Frame): { readonly frame: Frame; readonly isSuper: boolean } {
+  locate(frame: StackFrame): { readonly frame: StackFrame; readonly isSuper: boolean } {
     const { position, isSuper = false } = this.inherited.get(frame.name) ?? this.siteOf(frame);
     const { owner } =
       this.scopes.findLast(({ start, end }) => compare(start, position) <= 0 && compare(position, end) < 0) ?? {};
@@ -51,7 +51,7 @@ export class MarkedModule {
     return { frame: { name, file: frame.file, line: position.line, column: position.column + 1 }, isSuper };
   }
 
-  private siteOf({ line, column }: Frame): Site {
+  private siteOf({ line, column }: StackFrame): CallSite {
     // QuickJS counts columns in bytes.
     const before = new TextEncoder().encode(this.lines[line - 1]).subarray(0, column - 1);
     let rest = new TextDecoder().decode(before).length;
@@ -98,6 +98,6 @@ function isNode(value: unknown): value is Node {
   return typeof value === 'object' && value !== null && 'type' in value;
 }
 
-function compare(one: Position, other: Position): number {
+function compare(one: BabelPosition, other: BabelPosition): number {
   return one.line - other.line || one.column - other.column;
 }

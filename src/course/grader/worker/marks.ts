@@ -15,23 +15,23 @@ export const OPENING = `{ let ${LAST}, ${NONE} = []; ${PREFIX}`;
 export const CLOSING = '\n}) }';
 
 /** A position in source code, as Babel counts: lines from 1, and columns from 0. */
-export interface Position {
+export interface BabelPosition {
   readonly line: number;
   readonly column: number;
 }
 
 /** Where V8 would report a frame. */
-export interface Site {
-  readonly position: Position;
+export interface CallSite {
+  readonly position: BabelPosition;
   /** Whether it calls the constructor of a base class. */
   readonly isSuper?: boolean;
 }
 
 export interface Insertion {
-  readonly at: Position;
+  readonly at: BabelPosition;
   readonly text: string;
   /** The call that it marks. */
-  readonly site?: Site;
+  readonly site?: CallSite;
 }
 
 /**
@@ -99,7 +99,7 @@ function nameOf(call: Call): Node | undefined {
 }
 
 /** Returns where V8 points in a call if not at a name: at `new`, `super` or the parenthesis. */
-function unnamedPosition(call: Call): Position {
+function unnamedPosition(call: Call): BabelPosition {
   if (call.type === 'NewExpression' || call.callee.type === 'Super') return call.loc!.start;
   const { line, column } = call.callee.loc!.end;
   return { line, column: column + (isOptional(call) ? '?.'.length : 0) };

@@ -2,7 +2,7 @@
 import { Intrinsics, JSException, JSValueHandle, QuickJS, type QuickJSOptions } from 'quickjs-wasi';
 import type { GuestBridge, HostBridge } from '../realm/bridge.ts';
 import type { Runtime } from '../realm/runtime.ts';
-import type { Budget } from './budget.ts';
+import type { JobBudget } from './budget.ts';
 import type { Bytecode } from './bytecode.ts';
 
 /** The built-ins that a `vm` context has, too. */
@@ -37,13 +37,13 @@ type Primitive = string | number | boolean | undefined;
 export class QuickJsEngine {
   private readonly vm: QuickJS;
   private readonly bytecode: Bytecode;
-  private readonly budget: Budget;
+  private readonly budget: JobBudget;
   /** The rejected promises without a handler, by their identity. */
   private readonly rejected = new Map<number, readonly [promise: JSValueHandle, reason: JSValueHandle]>();
   /** Whether an exception of the host has cut QuickJS short, as the overflow of the worker's own stack does. */
   private isUnwound = false;
 
-  static async create(bytecode: Bytecode, budget: Budget): Promise<QuickJsEngine> {
+  static async create(bytecode: Bytecode, budget: JobBudget): Promise<QuickJsEngine> {
     const options: QuickJSOptions = {
       wasm: bytecode.wasm,
       intrinsics: INTRINSICS,
@@ -61,7 +61,7 @@ export class QuickJsEngine {
     return engine;
   }
 
-  private constructor(vm: QuickJS, bytecode: Bytecode, budget: Budget) {
+  private constructor(vm: QuickJS, bytecode: Bytecode, budget: JobBudget) {
     this.vm = vm;
     this.bytecode = bytecode;
     this.budget = budget;

@@ -4,7 +4,7 @@ import type { Job } from '../messages.ts';
 import { wrapModule } from '../realm/program.ts';
 import { Realm } from '../realm/realm.ts';
 import type { GradeRequest } from '../verdict.ts';
-import { Budget } from './budget.ts';
+import { JobBudget } from './budget.ts';
 import { compileBytecode } from './bytecode.ts';
 import { SLOWDOWN } from './protocol.ts';
 import { QuickJsEngine } from './quickjs-engine.ts';
@@ -23,7 +23,7 @@ export async function openSandbox(
 ): Promise<Sandbox> {
   let entered: string | undefined;
   const onEvent = (method: string | undefined): void => void (entered = method);
-  const budget = new Budget(limits, onOutOfMemory, (isSlow) => onSlowCall?.(isSlow ? entered : undefined));
+  const budget = new JobBudget(limits, onOutOfMemory, (isSlow) => onSlowCall?.(isSlow ? entered : undefined));
   const bytecode = await compileBytecode(modules);
   const files = new Map(modules.map(({ path }) => [path, path]));
   const engines = new WeakMap<Realm, QuickJsEngine>();

@@ -4,12 +4,12 @@ import type { Claims } from '../deep-dives/claims.ts';
 import { roundsOf } from '../deep-dives/history.ts';
 import type { Mistakes } from '../mistakes.ts';
 import { challengeOfDive, type ChallengeRecord, type DiveChallenge, type Heading } from './record.ts';
-import type { Trial } from './trials.ts';
-import type { Walk } from './walk.ts';
+import type { ChallengeTrial } from './trials.ts';
+import type { WalkthroughQuestions } from './walk.ts';
 
-export type Planned = Trial | DiveChallenge;
+export type Planned = ChallengeTrial | DiveChallenge;
 
-export interface Agenda extends Walk {
+export interface Agenda extends WalkthroughQuestions {
   /** The planned challenges, in the order in which they are asked. */
   readonly challenges: readonly Planned[];
   /** All of the scenario's deep dives. Those that no challenge names fill the time that is left. */

@@ -1,7 +1,7 @@
 /** A candidate's way through a trial: predict, run, fix, and run again. */
 import * as v from 'valibot';
 import {
-  Prediction,
+  ChallengePrediction,
   TrialResult,
   type ChallengeMove,
   type TrialView,
@@ -17,13 +17,13 @@ import {
 import { UserError } from '../../../shared/util/user-error.ts';
 import { describeOwnFix } from './own-fix.ts';
 import { headingOf, isOnlyFailover, unsafeOf, type ChallengeRecord, type Heading } from './record.ts';
-import type { Trial } from './trials.ts';
+import type { ChallengeTrial } from './trials.ts';
 import { withMove } from './walk.ts';
 
 const Submission = v.object({
   text: v.string(),
   approach: Approach,
-  predicted: v.optional(Prediction),
+  predicted: v.optional(ChallengePrediction),
   /** The situation and the goals, as the candidate read them. Earlier versions didn't keep them. */
   conditions: v.optional(v.string()),
 });
@@ -59,7 +59,7 @@ export function countedAttempts({ attempts }: TrialState): Attempt[] {
  * The trial's state after a move.
  * @throws UserError if the move doesn't fit, or if the trial isn't ready to run
  */
-export function moveInTrial(trial: Trial, state: TrialState, move: ChallengeMove, text: string): TrialState {
+export function moveInTrial(trial: ChallengeTrial, state: TrialState, move: ChallengeMove, text: string): TrialState {
   if (hasHeld(state)) return state;
   const { approach, variant } = state;
   switch (move.kind) {
@@ -83,7 +83,7 @@ export function moveInTrial(trial: Trial, state: TrialState, move: ChallengeMove
 }
 
 /** A prediction stands until something has run, so that a typo or a missing arrow doesn't cost another one. */
-function openPrediction(state: TrialState): Prediction | undefined {
+function openPrediction(state: TrialState): ChallengePrediction | undefined {
   const last = state.attempts.at(-1);
   return countedAttempts(state).length === 0 && last?.result.report?.verdict === 'invalid' ? last.predicted : undefined;
 }
@@ -98,7 +98,7 @@ export function hasChanged({ attempts, approach }: TrialState, text: string): bo
  * Whether the latest run may have had other numbers than the pack has now.
  * @param setup for the drawing and the approach of that run
  */
-export function isFromEarlierScenario({ kind }: Trial, { attempts }: TrialState, setup: Conditions): boolean {
+export function isFromEarlierScenario({ kind }: ChallengeTrial, { attempts }: TrialState, setup: Conditions): boolean {
   const last = attempts.at(-1);
   return (kind === 'load' || kind === 'incident') && last !== undefined && last.conditions !== conditionsOf(setup);
 }
@@ -120,8 +120,8 @@ export function finishRun({ running, ...state }: TrialState, result: TrialResult
 
 export function recordOfTrial(
   trial: Heading &
-    Pick<Trial, 'fix' | 'hint' | 'arithmeticOf' | 'isMiscalculated' | 'choicesIn'> &
-    Partial<Pick<Trial, 'setUp'>>,
+    Pick<ChallengeTrial, 'fix' | 'hint' | 'arithmeticOf' | 'isMiscalculated' | 'choicesIn'> &
+    Partial<Pick<ChallengeTrial, 'setUp'>>,
   state: TrialState,
 ): ChallengeRecord {
   const attempts = countedAttempts(state);
@@ -172,7 +172,7 @@ export function recordOfTrial(
 }
 
 /** The record of a trial that the candidate has left for an approach that we can't run. A failure stands, and a box that can't have its role is one. */
-export function recordOfUnrunnable(trial: Trial, state: TrialState, unmodeled?: Unmodeled): ChallengeRecord {
+export function recordOfUnrunnable(trial: ChallengeTrial, state: TrialState, unmodeled?: Unmodeled): ChallengeRecord {
   const record = recordOfTrial(trial, state);
   const broken = state.attempts.findLast(isBroken)?.result;
   if (unmodeled?.isUnfit && !broken) {

@@ -8,7 +8,7 @@ import { asQuestion, assignJobs, listOtherPaths, type Asked } from '../../../des
 import { idOfPathQuestion } from '../../../design/checks/paths/operations.ts';
 import type { Assignment } from '../../../design/checks/paths/walkthrough.ts';
 import { readModel } from '../../../design/drawing/model/read-model.ts';
-import type { Flaw, Job, Walked } from './walked.ts';
+import type { WalkthroughFlaw, Job, Walked } from './walked.ts';
 
 export interface JobsCheck {
   readonly check: PathsCheck;
@@ -61,7 +61,7 @@ function standingOf({ responsibility, question: { answer }, component, isUnusual
 function recordFlaw(
   { id, kind, headline, statement, followUp, remedy, boxes: [boxId] }: Finding,
   jobs: readonly Job[],
-): Flaw {
+): WalkthroughFlaw {
   const job = jobs.find((each) => ['gap', 'volatile', 'unfit'].some((prefix) => id === `${prefix} ${each.id}`))?.id;
   return {
     id,

@@ -3,19 +3,19 @@ import { MECHANISMS } from '../../../design/checks/mechanisms.ts';
 import { findFlowBlocks } from '../../../design/drawing/reading/flow-blocks.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { codeOf } from '../../../design/flow/flow-text.ts';
-import type { Trial, TrialInput } from './trials.ts';
+import type { ChallengeTrial, TrialInput } from './trials.ts';
 
 /** More changes than this are a new design, which the drawing shows better. */
 const MAX_CHANGES = 4;
 
-export function describeOwnFix(setUp: Trial['setUp'], broken: TrialInput, held: TrialInput): string {
+export function describeOwnFix(setUp: ChallengeTrial['setUp'], broken: TrialInput, held: TrialInput): string {
   const before = listDecisions(setUp, broken);
   const changes = listDecisions(setUp, held).filter((decision) => !before.includes(decision));
   if (changes.length === 0) return 'Your fix is in your drawing or its steps, which held in the last run.';
   return `Your fix: ${changes.slice(0, MAX_CHANGES).join('; ')}${changes.length > MAX_CHANGES ? '; and more' : ''}.`;
 }
 
-function listDecisions(setUp: Trial['setUp'], input: TrialInput): string[] {
+function listDecisions(setUp: ChallengeTrial['setUp'], input: TrialInput): string[] {
   const { boxes } = readDesign(input.text);
   const { questions, mechanisms } = setUp(input);
   const applied = input.approach.mechanisms.map(({ mechanism, box, value }) => {

@@ -8,7 +8,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { followDrawing } from '../../../design/checks/challenges/reconcile.ts';
 import { buildDiveVariant, type Dive } from '../../pack/deep-dives/dive.ts';
 import { extractPlainText } from '../../pack/markdown/markdown.ts';
-import { answerDive, startDive, startingWith, type DiveContext, type Start } from '../deep-dives/conversation.ts';
+import { answerDive, startDive, startingWith, type DiveContext, type DiveStart } from '../deep-dives/conversation.ts';
 import { drawNumbers, roundsOf, solvedProbes } from '../deep-dives/history.ts';
 import { hasOnlyMiscalculated, outcomeOf } from '../deep-dives/outcome.ts';
 import { DiveState, stepOf } from '../deep-dives/state.ts';
@@ -28,10 +28,10 @@ import { afterFixes } from './jobs.ts';
 import { Walked } from './walked.ts';
 import { ChallengeRecord, recordOfDive, withAnswerInWords } from './record.ts';
 import { settledStart } from './settlement.ts';
-import type { Trial } from './trials.ts';
+import type { ChallengeTrial } from './trials.ts';
 import { confirmSetup, proposedPaths, setUpWalk, WALK, withMove, type Proposer } from './walk.ts';
 
-export const Round = v.object({
+export const ChallengeRound = v.object({
   /** The drawing with all fixes; empty until the challenges begin. */
   design: v.optional(v.string(), ''),
   /** What the candidate has said about the drawing. Every load, incident and race starts from this, and adds to it. */
@@ -55,10 +55,10 @@ export const Round = v.object({
     ]),
   ),
 });
-export type Round = v.InferOutput<typeof Round>;
+export type ChallengeRound = v.InferOutput<typeof ChallengeRound>;
 
 export interface OpenTrial {
-  readonly trial: Trial;
+  readonly trial: ChallengeTrial;
   readonly state: TrialState;
 }
 
@@ -67,13 +67,13 @@ interface OpenDive {
   readonly state: DiveState;
 }
 
-export function openTrial({ challenges }: Agenda, { open }: Round): OpenTrial | undefined {
+export function openTrial({ challenges }: Agenda, { open }: ChallengeRound): OpenTrial | undefined {
   if (open?.kind !== 'trial') return undefined;
   const trial = challenges.filter((each) => each.kind !== 'dive').find(({ id }) => id === open.id);
   return trial && { trial, state: open };
 }
 
-export function openDive({ dives }: Agenda, { open }: Round): OpenDive | undefined {
+export function openDive({ dives }: Agenda, { open }: ChallengeRound): OpenDive | undefined {
   if (open?.kind !== 'dive') return undefined;
   const { state } = open;
   const dive = dives.find(({ id }) => id === state.dive);
@@ -81,14 +81,14 @@ export function openDive({ dives }: Agenda, { open }: Round): OpenDive | undefin
 }
 
 /** The id of the current step, which tells a move from a second click that was meant for the step before. */
-export function idOfStep({ open }: Round): string {
+export function idOfStep({ open }: ChallengeRound): string {
   if (open?.kind === 'walk') return WALK.id;
   if (open?.kind === 'question') return `question ${open.challenge ?? ''} ${open.lines.length}`;
   return open?.kind === 'dive' ? `dive ${open.state.dive} ${open.state.lines.length}` : (open?.id ?? '');
 }
 
 /** Opens the next challenge, unless one is open that the pack still has. Once none is left, `open` is undefined. */
-export function advance(agenda: Agenda, round: Round): Round {
+export function advance(agenda: Agenda, round: ChallengeRound): ChallengeRound {
   if (round.open?.kind === 'question' || (openTrial(agenda, round) ?? openDive(agenda, round))) return round;
   const hasBegun = round.challenges.length > 0 || round.proposed !== undefined || round.open?.kind === 'trial';
   if ((agenda.walkthrough ?? agenda.jobs) && round.design !== '' && (!hasBegun || round.open?.kind === 'walk'))
@@ -109,7 +109,7 @@ export function advance(agenda: Agenda, round: Round): Round {
  * @param design as it is on the board
  * @throws UserError if the move doesn't fit the step
  */
-export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, design: string): Round {
+export function makeMove(agenda: Agenda, before: ChallengeRound, move: ChallengeMove, design: string): ChallengeRound {
   const round = redraw(agenda, before, design, move.kind === 'draw' ? move.field : undefined);
   if (move.kind === 'draw') return round;
   if (round.open?.kind === 'walk') return moveInWalk(agenda, round, move);
@@ -134,14 +134,14 @@ export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, des
 }
 
 /** During a load or an incident, an edit of the drawing overrules what the candidate has said about the same fact. */
-function redraw(agenda: Agenda, round: Round, design: string, field: FieldRef | undefined): Round {
+function redraw(agenda: Agenda, round: ChallengeRound, design: string, field: FieldRef | undefined): ChallengeRound {
   const { trial, state } = openTrial(agenda, round) ?? {};
   if (!trial?.run || !state) return { ...round, design };
   const before = { text: round.design, challenge: trial.run, variant: state.variant, approach: state.approach };
   return { ...round, design, open: { ...state, approach: followDrawing(before, design, field) } };
 }
 
-function moveInWalk(agenda: Agenda, round: Round, move: ChallengeMove): Round {
+function moveInWalk(agenda: Agenda, round: ChallengeRound, move: ChallengeMove): ChallengeRound {
   const { design: text, approach: before = AS_DRAWN } = round;
   if (move.kind !== 'next') {
     const approach = withMove(before, move);
@@ -153,7 +153,7 @@ function moveInWalk(agenda: Agenda, round: Round, move: ChallengeMove): Round {
 }
 
 /** A fix in a challenge can also clear a finding. Without a shared approach, a challenge knows nothing of the jobs. */
-function withFixes(agenda: Agenda, round: Round): Round {
+function withFixes(agenda: Agenda, round: ChallengeRound): ChallengeRound {
   const { design, approach = AS_DRAWN, walked } = round;
   const last = walked && agenda.walkthrough && setUpWalk(agenda, design, approach).walked;
   return last ? { ...round, walked: afterFixes(walked, last) } : round;
@@ -162,16 +162,16 @@ function withFixes(agenda: Agenda, round: Round): Round {
 /** Naming a path settles it until the drawing suggests another one. */
 function settlePath(
   proposer: Proposer | undefined,
-  round: Round,
+  round: ChallengeRound,
   approach: Approach,
   move: ChallengeMove,
-): Pick<Round, 'proposed'> {
+): Pick<ChallengeRound, 'proposed'> {
   if (move.kind !== 'route') return {};
   const path = proposedPaths(proposer, round.design, approach)[move.operation] ?? [];
   return { proposed: { ...round.proposed, [move.operation]: path } };
 }
 
-function contextOf({ claimsIn, dives }: Agenda, round: Round): DiveContext {
+function contextOf({ claimsIn, dives }: Agenda, round: ChallengeRound): DiveContext {
   return { claims: claimsIn(round.design), dives, earlier: round.dives };
 }
 
@@ -180,7 +180,7 @@ function asDiveMove(move: ChallengeMove): DiveMove {
   return move;
 }
 
-function moveInQuestion(round: Round, open: OpenQuestion, move: ChallengeMove): Round {
+function moveInQuestion(round: ChallengeRound, open: OpenQuestion, move: ChallengeMove): ChallengeRound {
   if (move.kind !== 'next' || open.phase !== 'done') return { ...round, open: answerQuestion(open, asDiveMove(move)) };
   if (open.challenge === undefined) return { ...round, operations: open.answer, open: undefined };
   const challenges = round.challenges.map((record) =>
@@ -189,7 +189,7 @@ function moveInQuestion(round: Round, open: OpenQuestion, move: ChallengeMove): 
   return { ...round, challenges, open: undefined };
 }
 
-function moveInDive(agenda: Agenda, round: Round, move: ChallengeMove): Round {
+function moveInDive(agenda: Agenda, round: ChallengeRound, move: ChallengeMove): ChallengeRound {
   const open = openDive(agenda, round);
   if (!open) return round;
   const { dive, state } = open;
@@ -207,7 +207,7 @@ function moveInDive(agenda: Agenda, round: Round, move: ChallengeMove): Round {
 }
 
 /** Asks in words what we can't run: in the deep dive that has its approaches, or else as a single question. */
-function discuss(agenda: Agenda, round: Round, { trial, state }: OpenTrial): Round {
+function discuss(agenda: Agenda, round: ChallengeRound, { trial, state }: OpenTrial): ChallengeRound {
   const { situation, unmodeled } = trial.setUp({ ...state, text: round.design });
   const closed = close(round, recordOfUnrunnable(trial, state, unmodeled));
   const opening = `Then tell me in words. ${situation}${unmodeled ? ` ${unmodeled.question}` : ''}`;
@@ -228,14 +228,14 @@ function discuss(agenda: Agenda, round: Round, { trial, state }: OpenTrial): Rou
   return { ...closed, open: { ...asked, challenge: trial.id } };
 }
 
-function close(round: Round, record: ChallengeRecord): Round {
+function close(round: ChallengeRound, record: ChallengeRecord): ChallengeRound {
   const { open } = round;
   const carried = open?.kind === 'trial' && { approach: open.approach };
   return { ...round, ...carried, challenges: [...round.challenges, record], open: undefined };
 }
 
 /** A challenge that the learner has faced before gets other numbers. */
-function begin(agenda: Agenda, round: Round, next: Planned): Round {
+function begin(agenda: Agenda, round: ChallengeRound, next: Planned): ChallengeRound {
   if (next.kind === 'dive') {
     const start = settledStart(agenda, next.dive, round.challenges, round.approach ?? AS_DRAWN);
     return { ...round, open: { kind: 'dive', state: beginDive(agenda, round, next.dive, start) } };
@@ -245,7 +245,7 @@ function begin(agenda: Agenda, round: Round, next: Planned): Round {
   return { ...round, open: startTrial(next.id, last ? (last.variant + 1) % next.variants : 0, approach) };
 }
 
-function beginDive(agenda: Agenda, round: Round, id: string, start: Start | undefined): DiveState {
+function beginDive(agenda: Agenda, round: ChallengeRound, id: string, start: DiveStart | undefined): DiveState {
   const { dives, mistakes, seed } = agenda;
   const written = dives.find((each) => each.id === id)!;
   const history = mistakes.history ?? [];

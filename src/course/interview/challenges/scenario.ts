@@ -1,7 +1,7 @@
 /** The agenda of an interview, from its scenario and its format. */
 import type { PosedQuestion } from '../../../shared/contract/interview/any-question.ts';
 import { buildWalkthrough, listOperations, setUpWalkthrough } from '../../../design/checks/challenges/walkthrough.ts';
-import { checkEstimates, type Quantity } from '../../practice/estimates.ts';
+import { checkEstimates, type EstimatedQuantity } from '../../practice/estimates.ts';
 import { challengesOf, jobsCheckOf } from '../../pack/design-questions/checks.ts';
 import { rolesIn } from '../deep-dives/claims.ts';
 import type { Interview } from '../interview.ts';
@@ -65,7 +65,7 @@ function chosenChallenges(posed: PosedQuestion, { set }: Interview): Planned[] {
 
 export function estimatedIn(stages: Stages): Map<string, number> {
   const { estimates } = stages.question;
-  const known = new Map<string, Quantity>();
+  const known = new Map<string, EstimatedQuantity>();
   const checked = checkEstimates(estimates, stages.workOf('estimates')?.numbers ?? [], known);
   const given = estimates.filter((_, index) => checked[index]!.given !== null);
   return new Map(given.map(({ id }) => [id, known.get(id)!.value]));

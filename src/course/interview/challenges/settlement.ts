@@ -7,10 +7,10 @@ import { roleIn } from '../../../design/checks/challenges/roles.ts';
 import { buildPlacement } from '../../../design/checks/challenges/race-placement.ts';
 import { runnablesIn } from '../../../design/flow/examine.ts';
 import { techniquesIn } from '../../../design/flow/techniques.ts';
-import type { Start } from '../deep-dives/conversation.ts';
+import type { DiveStart } from '../deep-dives/conversation.ts';
 import type { Agenda } from './agenda.ts';
 import type { ChallengeRecord } from './record.ts';
-import type { Trial, TrialInput } from './trials.ts';
+import type { ChallengeTrial, TrialInput } from './trials.ts';
 
 /** Gives the recap of a rule that the solution meets. */
 type Matcher = (rule: ApproachRule) => string | undefined;
@@ -25,7 +25,7 @@ export function settledStart(
   dive: string,
   records: readonly ChallengeRecord[],
   approach: Approach,
-): Start | undefined {
+): DiveStart | undefined {
   for (const record of records.filter(({ standing }) => standing !== 'not checked')) {
     const trial = challenges.filter((each) => each.kind !== 'dive').find(({ id }) => id === record.id);
     if (!trial?.settles || !Object.hasOwn(trial.settles, dive)) continue;
@@ -43,7 +43,7 @@ export function settledStart(
   return undefined;
 }
 
-function matcherFor({ run, race }: Trial, input: TrialInput): Matcher {
+function matcherFor({ run, race }: ChallengeTrial, input: TrialInput): Matcher {
   if (run) return matcherOfRun(new Binding({ ...input, challenge: run }));
   const [flow] = race
     ? runnablesIn(input.text, { ...race.task, ...buildPlacement(race, input.text, input.approach) })

@@ -25,7 +25,7 @@ export interface TrialInput {
 export type TrialPool = Pick<WorkerPool, 'assess'>;
 export type PlayedTrial = TrialResult & { readonly playback?: Playback };
 
-export interface Trial extends Heading {
+export interface ChallengeTrial extends Heading {
   readonly kind: Exclude<TrialView['kind'], 'walk'>;
   readonly defining: boolean;
   /** How many sets of numbers the trial has. */
@@ -50,7 +50,7 @@ export interface Trial extends Heading {
   play(input: TrialInput, pool: TrialPool): Promise<PlayedTrial | undefined>;
 }
 
-export function trialOfRun(challenge: RunChallenge): Trial {
+export function trialOfRun(challenge: RunChallenge): ChallengeTrial {
   return {
     ...challenge,
     run: challenge,
@@ -80,7 +80,7 @@ function tellChoices({ choices }: RunChallenge, { questions }: ChallengeSetup): 
   });
 }
 
-export function trialOfRace(race: RaceChallenge, task: FlowTask): Trial {
+export function trialOfRace(race: RaceChallenge, task: FlowTask): ChallengeTrial {
   return {
     ...race,
     race: { ...race, task },

@@ -11,12 +11,12 @@ import { challengeFor, challengesAfter, type Agenda, type Planned } from './agen
 import { countedAttempts, hasChanged, hasHeld, isFromEarlierScenario } from './attempts.ts';
 import { tabulateGoals } from './goal-table.ts';
 import { stepOfQuestion } from './question.ts';
-import { idOfStep, openDive, openTrial, type OpenTrial, type Round } from './round.ts';
+import { idOfStep, openDive, openTrial, type OpenTrial, type ChallengeRound } from './round.ts';
 import { stateVerdict } from './verdict.ts';
 import { setUpWalk, suggestedPaths, WALK, type Proposer } from './walk.ts';
 
 /** What the page shows of the open challenge; undefined if there is none. */
-export function viewOfChallenge(agenda: Agenda, round: Round): ChallengeView | undefined {
+export function viewOfChallenge(agenda: Agenda, round: ChallengeRound): ChallengeView | undefined {
   const { challenges, design } = round;
   const last = agenda.operations ? 1 : 0;
   const viewOf = (challenge: Planned, task: ChallengeView['task']): ChallengeView => ({
@@ -56,7 +56,7 @@ export function viewOfChallenge(agenda: Agenda, round: Round): ChallengeView | u
 function viewOfSetup(
   setup: ChallengeSetup,
   proposer: Proposer | undefined,
-  { design: text, proposed = {} }: Round,
+  { design: text, proposed = {} }: ChallengeRound,
   approach: Approach,
 ): Pick<TrialView, 'setup' | 'suggested' | 'mechanisms' | 'names'> {
   const suggested = suggestedPaths(proposer, text, approach, proposed);
@@ -69,7 +69,7 @@ function viewOfSetup(
   };
 }
 
-function viewOfTrial(agenda: Agenda, round: Round, { trial, state }: OpenTrial): TrialView {
+function viewOfTrial(agenda: Agenda, round: ChallengeRound, { trial, state }: OpenTrial): TrialView {
   const text = round.design;
   const { approach, variant, attempts, running, isHinted } = state;
   const last = attempts.at(-1);

@@ -6,15 +6,15 @@ import { withNothingYet } from '../../../design/checks/paths/jobs.ts';
 import { obstacleOfQuestions } from '../../../design/checks/challenges/setup.ts';
 import { judgeJobs, type JobsCheck } from './jobs.ts';
 import type { Walked } from './walked.ts';
-import type { Trial } from './trials.ts';
+import type { ChallengeTrial } from './trials.ts';
 
 export const WALK = { id: 'the walk-through', title: 'Walk me through it' } as const;
 
 /** What reads boxes and paths from a drawing. */
-export type Proposer = Pick<Trial, 'setUp'>;
+export type Proposer = Pick<ChallengeTrial, 'setUp'>;
 
 /** What the walk-through asks. */
-export interface Walk {
+export interface WalkthroughQuestions {
   /** The boxes and paths that all challenges start from. Without them, each challenge asks for itself. */
   readonly walkthrough?: (Proposer & { readonly operations: readonly string[] }) | undefined;
   readonly jobs?: JobsCheck | undefined;
@@ -32,7 +32,7 @@ const SITUATION = 'Here is how I read your drawing. Correct what I got wrong, be
 
 /** The walk-through's screen, the part of it that the challenges share, and what it has found. */
 export function setUpWalk(
-  { walkthrough, jobs }: Walk,
+  { walkthrough, jobs }: WalkthroughQuestions,
   text: string,
   approach: Approach,
 ): { setup: ChallengeSetup; shared: ChallengeSetup; walked: Walked | undefined } {

@@ -23,7 +23,7 @@ const Job = v.object({
 });
 export type Job = v.InferOutput<typeof Job>;
 
-const Flaw = v.object({
+const WalkthroughFlaw = v.object({
   id: v.string(),
   headline: v.string(),
   /** What users notice. */
@@ -37,8 +37,8 @@ const Flaw = v.object({
   /** Whether it only costs money. */
   isAboutSize: v.optional(v.boolean()),
 });
-export type Flaw = v.InferOutput<typeof Flaw>;
+export type WalkthroughFlaw = v.InferOutput<typeof WalkthroughFlaw>;
 
 /** What a walk-through has shown. It is complete in itself, so a stored review stays as it was when the pack changes. */
-export const Walked = v.object({ jobs: v.array(Job), flaws: v.array(Flaw) });
+export const Walked = v.object({ jobs: v.array(Job), flaws: v.array(WalkthroughFlaw) });
 export type Walked = v.InferOutput<typeof Walked>;

@@ -35,7 +35,7 @@ export interface DiveContext {
 }
 
 /** What takes the place of the open question: the approach that a challenge has shown, or a question that is new. */
-export type Start = { readonly approach: string; readonly recap: string } | { readonly opening: string };
+export type DiveStart = { readonly approach: string; readonly recap: string } | { readonly opening: string };
 
 /**
  * The state of a dive at its opening question.
@@ -59,7 +59,7 @@ export function startDive(dive: Dive, seed: string): DiveState {
 }
 
 /** A dive that has just begun, without its open question, which a challenge has already asked. */
-export function startingWith(start: Start, dive: Dive, state: DiveState, claims: Claims): DiveState {
+export function startingWith(start: DiveStart, dive: Dive, state: DiveState, claims: Claims): DiveState {
   const silent = { ...state, lines: [] };
   if ('opening' in start) return askOpen(silent, start.opening);
   const inferred = { ...silent, approach: start.approach, isInferred: true };

@@ -9,25 +9,25 @@ const PastDive = v.pick(DiveState, ['dive', 'answers', 'numbers']);
 const Panel = v.object({ dives: v.array(PastDive) });
 
 /** The learner's finished dives, the oldest first. */
-export type History = readonly v.InferOutput<typeof PastDive>[];
+export type DiveHistory = readonly v.InferOutput<typeof PastDive>[];
 
-export function historyOf(past: readonly Pick<PastInterview, 'panel'>[]): History {
+export function historyOf(past: readonly Pick<PastInterview, 'panel'>[]): DiveHistory {
   return past.flatMap(({ panel }) => (v.is(Panel, panel) ? panel.dives : []));
 }
 
-export function roundsOf({ id }: Dive, history: History): History {
+export function roundsOf({ id }: Dive, history: DiveHistory): DiveHistory {
   return history.filter(({ dive }) => dive === id);
 }
 
 /** The ids of the probes that were last answered without help, the oldest first. The others are due for review. */
-export function solvedProbes(dive: Dive, history: History): string[] {
+export function solvedProbes(dive: Dive, history: DiveHistory): string[] {
   const answers = roundsOf(dive, history).flatMap((round) => round.answers);
   const latest = answers.filter((answer) => answer === answers.findLast(({ probe }) => probe === answer.probe));
   return latest.filter(({ result }) => result === 'unaided').map(({ probe }) => probe);
 }
 
 /** Draws other numbers than last time. The first round keeps the written ones, which the solution uses too. */
-export function drawNumbers(dive: Dive, history: History, seed: string): Numbers {
+export function drawNumbers(dive: Dive, history: DiveHistory, seed: string): Numbers {
   const last = roundsOf(dive, history).at(-1);
   if (!last) return {};
   const drawn = Object.entries(dive.vary).map(([name, values]) => {

@@ -2,13 +2,13 @@
 import { isTimeFactor } from './equation.ts';
 import { valueOfMeaning } from './evaluate.ts';
 import { operatorsOf, quantitiesOf, type Operand } from './parse.ts';
-import type { Quantity } from './quantities.ts';
+import type { FormulaQuantity } from './quantities.ts';
 
 const MACHINE = /^(?:server|host|node|box|machine|instance|shard|partition|broker|rack|pod|worker|disk|core|cpu|gpu)$/u;
 const PEOPLE = /^(?:user|people|dau|mau|customer|visitor|device|client|driver|viewer|player)$/u;
 
 /** Whether the writer clearly means that the left side comes to the result. */
-export function claimsEquality(left: Operand, result: Quantity): boolean {
+export function claimsEquality(left: Operand, result: FormulaQuantity): boolean {
   const terms = quantitiesOf(left);
   const operators = operatorsOf(left);
   const names = new Set(terms.flatMap(({ nouns, per }) => nouns.concat(per)));
@@ -31,7 +31,7 @@ export function claimsEquality(left: Operand, result: Quantity): boolean {
 }
 
 /** The same thing in another unit, as in `50M a day = 580/s`, but not in `10M users a day = 1,200/s`. */
-function isConversion(from: Quantity, to: Quantity): boolean {
+function isConversion(from: FormulaQuantity, to: FormulaQuantity): boolean {
   if (isPlain(from)) return from.isPower === true && isPlain(to);
   const [one, other] = [valueOfMeaning(from.meanings[0]), valueOfMeaning(to.meanings[0])];
   // "1 month = 43 min" is about downtime.
@@ -43,14 +43,14 @@ function isConversion(from: Quantity, to: Quantity): boolean {
 }
 
 /** The size of a quantity's unit. */
-function sizeOf({ meanings: [{ units }] }: Quantity): number {
+function sizeOf({ meanings: [{ units }] }: FormulaQuantity): number {
   return valueOfMeaning({ number: 1, units }).number;
 }
 
-function isPlain({ meanings }: Quantity): boolean {
+function isPlain({ meanings }: FormulaQuantity): boolean {
   return meanings[0].units.length === 0;
 }
 
-function isSmall(quantity: Quantity): boolean {
+function isSmall(quantity: FormulaQuantity): boolean {
   return isPlain(quantity) && quantity.meanings[0].number <= 100;
 }

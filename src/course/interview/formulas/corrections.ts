@@ -1,12 +1,12 @@
 /** Says what a formula comes to, and which unit caused the mistake if one did. */
 import { isClose } from '../../../shared/util/numbers.ts';
-import { PERIODS, PREFIXES, type Unit } from '../../../shared/util/units.ts';
+import { PERIODS, PREFIXES, type MeasurementUnit } from '../../../shared/util/units.ts';
 import type { Meaning } from './quantities.ts';
-import { GUESS_TOLERANCE, type Mistake } from './recalculate.ts';
+import { GUESS_TOLERANCE, type Miscalculation } from './recalculate.ts';
 
 const DURATIONS = { nanosecond: 1e-9, microsecond: 1e-6, millisecond: 1e-3, ...PERIODS };
 
-export function correctionOf(mistake: Mistake, isPercent = false): string {
+export function correctionOf(mistake: Miscalculation, isPercent = false): string {
   const { claim, ratio, hasTime } = mistake;
   const number = claim.number * ratio;
   const amount = isPercent ? `${digitsOf(number * 100)}%` : amountOf(number, claim);
@@ -15,7 +15,7 @@ export function correctionOf(mistake: Mistake, isPercent = false): string {
   return [`we get ${result}.`, guessCause(mistake)].filter((part) => part !== undefined).join(' ');
 }
 
-function guessCause({ claim, ratio, ratioOfNumerals, hasTime }: Mistake): string | undefined {
+function guessCause({ claim, ratio, ratioOfNumerals, hasTime }: Miscalculation): string | undefined {
   const isOffBy = (factor: number): boolean => isClose(ratio, factor, GUESS_TOLERANCE);
   const data = claim.units.find((unit) => unit.data === 1);
   const prefix = data && PREFIXES.find((_, power) => isOffBy(1000 ** (power - powerOf(data))));
@@ -69,11 +69,11 @@ function perPeriod(seconds: number): string {
 }
 
 /** The index of a unit's prefix. */
-function powerOf({ size, isBits }: Unit): number {
+function powerOf({ size, isBits }: MeasurementUnit): number {
   return Math.round(Math.log10(isBits ? size * 8 : size) / 3);
 }
 
-function nameOf({ isBits }: Unit, prefix = ''): string {
+function nameOf({ isBits }: MeasurementUnit, prefix = ''): string {
   if (prefix === '') return isBits ? 'bits' : 'bytes';
   return `${prefix}${isBits ? 'bit' : 'B'}`;
 }

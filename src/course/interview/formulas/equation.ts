@@ -1,9 +1,9 @@
 /** An equation under one way to read it. */
 import { isClose } from '../../../shared/util/numbers.ts';
-import { PERIODS, type Unit } from '../../../shared/util/units.ts';
-import { evaluate, valueOfMeaning, type Precedence, type Value } from './evaluate.ts';
+import { PERIODS, type MeasurementUnit } from '../../../shared/util/units.ts';
+import { evaluate, valueOfMeaning, type Precedence, type FormulaValue } from './evaluate.ts';
 import { quantitiesOf, type Operand } from './parse.ts';
-import type { Meaning, Quantity } from './quantities.ts';
+import type { Meaning, FormulaQuantity } from './quantities.ts';
 
 /** How many of one period make up a longer one, and the round numbers that people use for a day and a month. */
 const TIME_FACTORS = [
@@ -19,14 +19,14 @@ export interface Equation {
   readonly left: Operand;
   readonly right: Operand;
   /** The chosen meaning for each quantity on either side. */
-  readonly meanings: ReadonlyMap<Quantity, Meaning>;
+  readonly meanings: ReadonlyMap<FormulaQuantity, Meaning>;
   readonly precedence: Precedence;
 }
 
 /** What units are worth. People who convert by hand ignore them: `5 GB a day × 365 × 5`. */
 export const SIZES = {
-  all: ({ size }: Unit): number => size,
-  withoutTime: ({ size, data }: Unit): number => (data === 0 ? 1 : size),
+  all: ({ size }: MeasurementUnit): number => size,
+  withoutTime: ({ size, data }: MeasurementUnit): number => (data === 0 ? 1 : size),
   none: (): number => 1,
 };
 
@@ -34,20 +34,24 @@ export const SIZES = {
  * The left side divided by the right one, which is 1 without dimensions if the equation is exact.
  * @param omitted quantities that count as 1
  */
-export function quotientOf(equation: Equation, sizeOf = SIZES.all, omitted: readonly Quantity[] = []): Value {
+export function quotientOf(
+  equation: Equation,
+  sizeOf = SIZES.all,
+  omitted: readonly FormulaQuantity[] = [],
+): FormulaValue {
   const { left, right, meanings, precedence } = equation;
-  const valueOf = (quantity: Quantity): Value =>
+  const valueOf = (quantity: FormulaQuantity): FormulaValue =>
     valueOfMeaning(omitted.includes(quantity) ? { number: 1, units: [] } : meanings.get(quantity)!, sizeOf);
   return evaluate({ operands: [left, right], operators: ['÷'], end: right.end }, valueOf, precedence);
 }
 
 /** The numbers on the left that name nothing that is counted. */
-export function constantsOf({ left, meanings }: Equation, isWanted: (meaning: Meaning) => boolean): Quantity[] {
+export function constantsOf({ left, meanings }: Equation, isWanted: (meaning: Meaning) => boolean): FormulaQuantity[] {
   return quantitiesOf(left).filter((each) => each.nouns.length === 0 && isWanted(meanings.get(each)!));
 }
 
 /** Each selection of the numbers that may only convert units, such as the 8 in `100 MB/s × 8 = 800 Mbps`. */
-export function listConversions(equation: Equation): Quantity[][] {
+export function listConversions(equation: Equation): FormulaQuantity[][] {
   const units = [...equation.meanings.values()].flatMap((meaning) => meaning.units);
   const factors = [
     ...(units.some(({ isBits }) => isBits) ? [8] : []),
@@ -57,7 +61,7 @@ export function listConversions(equation: Equation): Quantity[][] {
   const hasTime = units.some(({ time }) => time !== 0);
   return constantsOf(equation, (meaning) => factors.includes(meaning.number) || (hasTime && isTimeFactor(meaning)))
     .slice(0, MAX_CONVERSIONS)
-    .reduce<Quantity[][]>((all, one) => all.concat(all.map((some) => some.concat(one))), [[]]);
+    .reduce<FormulaQuantity[][]>((all, one) => all.concat(all.map((some) => some.concat(one))), [[]]);
 }
 
 /** Whether a quantity converts units of time: `86,400`, `30 days` or `12 months a year`, but not `60 ms`. */

@@ -1,33 +1,33 @@
 /** Finds the explicit formulas in a sentence: expressions with equals signs between them. Prose is never a formula. */
 import { EXPONENT, parseExponent } from '../../../shared/util/quantity.ts';
-import { matchAt, quantityAt, unitAt, type Quantity } from './quantities.ts';
+import { matchAt, quantityAt, unitAt, type FormulaQuantity } from './quantities.ts';
 
-export type Operator = '+' | '−' | '×' | '÷';
+export type FormulaOperator = '+' | '−' | '×' | '÷';
 
 /**
  * Operands with the operators between them. It is flat, because people don't all follow the same order of operations.
  */
-export interface Expression {
+export interface FormulaExpression {
   readonly operands: readonly [Operand, ...Operand[]];
   /** Each operator stands between two operands. */
-  readonly operators: readonly Operator[];
+  readonly operators: readonly FormulaOperator[];
   readonly exponent?: number;
   readonly end: number;
 }
-export type Operand = Quantity | Expression;
+export type Operand = FormulaQuantity | FormulaExpression;
 
-export interface Side extends Expression {
+export interface EquationSide extends FormulaExpression {
   readonly start: number;
 }
 
 /** Two or more sides, each said to equal the next. */
-export type Formula = readonly Side[];
+export type Formula = readonly EquationSide[];
 
 const START = /(?<![\p{L}\d_.])(?:[\d(]|\.\d)/gu;
 const EQUALS = / ?(?:~=|==?|[≈≃≅]|~ ) ?(?:(?:about|around|roughly|approx\.?|approximately) )?/uy;
 const ABOUT = /~? ?/uy;
 const CLOSING = new RegExp(String.raw` ?\)(?<power>${EXPONENT})?`, 'uy');
-const OPERATORS: readonly (readonly [RegExp, Operator])[] = [
+const OPERATORS: readonly (readonly [RegExp, FormulaOperator])[] = [
   [/ ?[×*·] ?| times /uy, '×'],
   [/ ?[÷/] ?| divided by /uy, '÷'],
   [/ ?\+ ?| plus /uy, '+'],
@@ -68,16 +68,16 @@ export function parseFormulas(sentence: string): Formula[] {
   return formulas;
 }
 
-export function quantitiesOf(operand: Operand): Quantity[] {
+export function quantitiesOf(operand: Operand): FormulaQuantity[] {
   return 'operands' in operand ? operand.operands.flatMap(quantitiesOf) : [operand];
 }
 
-export function operatorsOf(operand: Operand): Operator[] {
+export function operatorsOf(operand: Operand): FormulaOperator[] {
   return 'operands' in operand ? [...operand.operators, ...operand.operands.flatMap(operatorsOf)] : [];
 }
 
-function sidesAt(text: string, first: number): Side[] {
-  const sides: Side[] = [];
+function sidesAt(text: string, first: number): EquationSide[] {
+  const sides: EquationSide[] = [];
   for (let start = first; ;) {
     const side = expressionAt(text, start, 0);
     if (!side || quantitiesOf(side).length > MAX_OPERANDS) return sides;
@@ -88,11 +88,11 @@ function sidesAt(text: string, first: number): Side[] {
   }
 }
 
-function expressionAt(text: string, start: number, depth: number): Expression | undefined {
+function expressionAt(text: string, start: number, depth: number): FormulaExpression | undefined {
   let last = operandAt(text, start, depth);
   if (!last) return undefined;
   const operands: [Operand, ...Operand[]] = [last];
-  const operators: Operator[] = [];
+  const operators: FormulaOperator[] = [];
   while (operands.length <= MAX_OPERANDS) {
     const found = operatorAfter(last, text);
     const next: Operand | undefined = found && operandAt(text, found.end, depth);
@@ -104,7 +104,7 @@ function expressionAt(text: string, start: number, depth: number): Expression | 
   return { operands, operators, end: last.end };
 }
 
-function operatorAfter(operand: Operand, text: string): { operator: Operator; end: number } | undefined {
+function operatorAfter(operand: Operand, text: string): { operator: FormulaOperator; end: number } | undefined {
   const isPercent = 'isPercent' in operand && operand.isPercent;
   for (const [pattern, operator] of isPercent ? [...OPERATORS, [OF, '×'] as const] : OPERATORS) {
     const match = matchAt(pattern, text, operand.end);

@@ -1,5 +1,5 @@
 /** Reads one quantity of a formula: `100M new links a month`, `2.6 × 10⁶ s`, `50,000 per host`, `40k QPS`. */
-import { parseUnits, type Unit } from '../../../shared/util/units.ts';
+import { parseUnits, type MeasurementUnit } from '../../../shared/util/units.ts';
 import { EXPONENT, parseExponent, parseNumeral } from '../../../shared/util/quantity.ts';
 
 /** One thing that a quantity can mean. */
@@ -7,10 +7,10 @@ export interface Meaning {
   /** The number with its scale: 2,000 for `2k ms`. */
   readonly number: number;
   /** The number's units. Those in the denominator have negative exponents: a day in `5 GB a day`. */
-  readonly units: readonly Unit[];
+  readonly units: readonly MeasurementUnit[];
 }
 
-export interface Quantity {
+export interface FormulaQuantity {
   /** The possible meanings, the likeliest first. */
   readonly meanings: readonly [Meaning, ...Meaning[]];
   /** What is counted, in the singular. */
@@ -43,7 +43,7 @@ const MAX_WORDS = 7;
  * The quantity that begins at a position, if any.
  * @param text with single spaces
  */
-export function quantityAt(text: string, start: number): Quantity | undefined {
+export function quantityAt(text: string, start: number): FormulaQuantity | undefined {
   const number = matchAt(NUMBER, text, start);
   if (!number) return undefined;
   const { digits = '', power, tens } = number.groups ?? {};
@@ -67,11 +67,11 @@ function numbersOf(value: number, digits: string): number[] {
 }
 
 /** The words after a parenthesis, as in `(8 + 140) bytes`, as a quantity of 1. */
-export function unitAt(text: string, start: number): Quantity | undefined {
+export function unitAt(text: string, start: number): FormulaQuantity | undefined {
   return withWords([1], text, start);
 }
 
-function withWords(numbers: readonly number[], text: string, start: number): Quantity | undefined {
+function withWords(numbers: readonly number[], text: string, start: number): FormulaQuantity | undefined {
   let meanings: Meaning[] = numbers.map((number) => ({ number, units: [] }));
   const nouns: string[] = [];
   const per: string[] = [];
@@ -93,7 +93,7 @@ function withWords(numbers: readonly number[], text: string, start: number): Qua
 interface Suffix {
   readonly length: number;
   /** The units that the suffix may mean. */
-  readonly units?: readonly Unit[];
+  readonly units?: readonly MeasurementUnit[];
   readonly noun?: string;
   readonly per?: string;
 }
@@ -128,7 +128,7 @@ function wordAt(text: string, start: number, isNextToNumber: boolean): Suffix | 
   return space === '' || FUNCTION_WORD.test(word) ? undefined : { length, noun: word };
 }
 
-function withUnit({ number, units }: Meaning, unit: Unit): Meaning {
+function withUnit({ number, units }: Meaning, unit: MeasurementUnit): Meaning {
   const isScale = unit.data === 0 && unit.time === 0;
   return isScale ? { number: number * unit.size, units } : { number, units: [...units, unit] };
 }

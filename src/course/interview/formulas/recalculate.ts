@@ -4,7 +4,7 @@ import { PERIODS } from '../../../shared/util/units.ts';
 import { constantsOf, listConversions, isTimeFactor, quotientOf, SIZES, type Equation } from './equation.ts';
 import { USUAL_PRECEDENCE, valueOfMeaning, type Precedence } from './evaluate.ts';
 import { operatorsOf, quantitiesOf, type Operand } from './parse.ts';
-import type { Meaning, Quantity } from './quantities.ts';
+import type { Meaning, FormulaQuantity } from './quantities.ts';
 
 /** Candidates round, and more than once: a day has 100,000 seconds, and 58 a second become 100. */
 const TOLERANCE = 2;
@@ -26,14 +26,14 @@ const UNNAMED_PERIODS = [
 ];
 
 /** What the rest of the sentence may add to a formula. */
-export interface Context {
+export interface FormulaContext {
   /** Numbers that may be factors: the 3 in `= 150 GB in 3 zones`. */
   readonly factors: readonly number[];
   /** How large a factor may be that it only hints at: `= 150 GB with replicas`. */
   readonly leeway: number;
 }
 
-export interface Mistake {
+export interface Miscalculation {
   /** The result that the candidate claims. */
   readonly claim: Meaning;
   /** What we get, divided by what they claim. */
@@ -48,7 +48,11 @@ export interface Mistake {
  * Checks whether the left side comes to the right one.
  * @returns `unclear` if the units of the two sides don't say how to compare them
  */
-export function recalculate(left: Operand, right: Operand, context: Context): Mistake | 'right' | 'unclear' {
+export function recalculate(
+  left: Operand,
+  right: Operand,
+  context: FormulaContext,
+): Miscalculation | 'right' | 'unclear' {
   const readings = listReadings([left, right].flatMap(quantitiesOf));
   const equations = (precedence: Precedence): Equation[] =>
     readings.map((meanings) => ({ left, right, meanings, precedence }));
@@ -62,7 +66,7 @@ export function recalculate(left: Operand, right: Operand, context: Context): Mi
   return literal.flatMap((equation) => mistakeIn(equation) ?? [])[0] ?? 'unclear';
 }
 
-function listReadings(quantities: readonly Quantity[]): Equation['meanings'][] {
+function listReadings(quantities: readonly FormulaQuantity[]): Equation['meanings'][] {
   if (quantities.reduce((count, { meanings }) => count * meanings.length, 1) > MAX_READINGS) return [];
   return quantities.reduce<Equation['meanings'][]>(
     (all, quantity) => all.flatMap((some) => quantity.meanings.map((one) => new Map(some).set(quantity, one))),
@@ -70,7 +74,7 @@ function listReadings(quantities: readonly Quantity[]): Equation['meanings'][] {
   );
 }
 
-function holds(equation: Equation, { factors, leeway }: Context): boolean {
+function holds(equation: Equation, { factors, leeway }: FormulaContext): boolean {
   const fits = (ratio: number, tolerance = TOLERANCE): boolean =>
     isClose(ratio, 1, tolerance * leeway) ||
     factors.some((factor) => isClose(ratio, factor, GUESS_TOLERANCE) || isClose(ratio, 1 / factor, GUESS_TOLERANCE));
@@ -101,14 +105,14 @@ function mayConvertTime(equation: Equation): boolean {
   return constantsOf(equation, (meaning) => converts(meaning) || isRatioOfTimes(meaning)).length > 0;
 }
 
-function mistakeIn(equation: Equation): Mistake | undefined {
+function mistakeIn(equation: Equation): Miscalculation | undefined {
   const { left, right, meanings } = equation;
   const { number, data, time } = quotientOf(equation);
   if (data !== 0 || !(number > 0 && number < Infinity)) return undefined;
   const claim = meanings.get(quantitiesOf(right)[0]!)!;
   const ratioOfNumerals = quotientOf(equation, SIZES.withoutTime).number;
   const hasTime = time === 0 || constantsOf(equation, isTimeFactor).length > 0;
-  const isDuration = (quantity: Quantity): boolean => valueOfMeaning(meanings.get(quantity)!).time > 0;
+  const isDuration = (quantity: FormulaQuantity): boolean => valueOfMeaning(meanings.get(quantity)!).time > 0;
   // "10 TB / 100 MB = 3 hours" leaves out a unit on which the result depends.
   if (time !== 0 && (hasTime ? [right] : [left, right]).flatMap(quantitiesOf).some(isDuration)) return undefined;
   return { claim, ratio: ratioByHand(equation) ?? (time === 0 ? number : ratioOfNumerals), ratioOfNumerals, hasTime };

@@ -10,7 +10,7 @@ import { Interview } from '../interview.ts';
 import { isWritten } from '../material.ts';
 import type { Context, State } from '../state.ts';
 import { SPOKEN_STEPS } from '../steps.ts';
-import type { Line } from '../talk/conversation.ts';
+import type { ConversationLine } from '../talk/conversation.ts';
 
 const FORMAT = { mode: 'mock', minutes: 45 } as const;
 
@@ -40,10 +40,12 @@ export function withConversation(stored: State, isTalking: boolean, context: Con
   const lines = open?.kind === 'dive' ? open.state.lines : open?.kind === 'question' ? open.lines : [];
   // The open test's screen had the harm, which its line in the conversation left out.
   const harm = tried?.state.attempts.at(-1)?.result.failure?.harm;
-  const said: Line[] = [
+  const said: ConversationLine[] = [
     ...conversation.said,
     ...(harm === undefined ? [] : [{ from: 'run', text: harm, sketch: '' } as const]),
-    ...lines.flatMap(({ by, text }): Line | [] => (by === 'strong answer' ? [] : { from: by, text, sketch: '' })),
+    ...lines.flatMap(({ by, text }): ConversationLine | [] =>
+      by === 'strong answer' ? [] : { from: by, text, sketch: '' },
+    ),
   ];
   const format = stages?.format ?? FORMAT;
   const elapsed = (stages?.ended ?? []).reduce((sum, { spent }) => sum + spent, stages?.elapsed ?? 0);

@@ -22,8 +22,11 @@ const SHARES: Readonly<Record<Level, number>> = { mid: 0.5, senior: 0.65, princi
 /** How many grades each kind of flaw took off the best one. */
 const COSTS = { loss: 3, damage: 2, overload: 2, anomaly: 1, outage: 1, untried: 1 } as const;
 
-export const Flaw = v.object({ kind: v.picklist(Object.keys(COSTS) as (keyof typeof COSTS)[]), reason: v.string() });
-export type Flaw = v.InferOutput<typeof Flaw>;
+export const StoredFlaw = v.object({
+  kind: v.picklist(Object.keys(COSTS) as (keyof typeof COSTS)[]),
+  reason: v.string(),
+});
+export type StoredFlaw = v.InferOutput<typeof StoredFlaw>;
 
 const [NO_HIRE, BORDERLINE, HIRE] = [1, 2, 3];
 
@@ -34,7 +37,7 @@ const [NO_HIRE, BORDERLINE, HIRE] = [1, 2, 3];
  */
 export function earlierDecision(
   { level, points, estimates, miscalculations, opinion }: Performance,
-  runs: readonly (readonly Flaw[] | undefined)[],
+  runs: readonly (readonly StoredFlaw[] | undefined)[],
   isRunNeeded: boolean,
 ): StoredDecision {
   const flaws = flawsIn(runs, isRunNeeded);
@@ -66,9 +69,9 @@ export function earlierDecision(
 }
 
 /** Under a change, only harm to data counted. */
-function flawsIn([own, ...changes]: readonly (readonly Flaw[] | undefined)[], isRunNeeded: boolean) {
+function flawsIn([own, ...changes]: readonly (readonly StoredFlaw[] | undefined)[], isRunNeeded: boolean) {
   if (!own) return isRunNeeded ? [{ kind: 'untried', reason: 'An offer takes a design that has run.' } as const] : own;
-  const isDamage = ({ kind }: Flaw): boolean => kind === 'loss' || kind === 'damage';
+  const isDamage = ({ kind }: StoredFlaw): boolean => kind === 'loss' || kind === 'damage';
   const later = changes.flatMap((flaws) => flaws ?? []).find(isDamage);
   return later && !own.some(isDamage) ? [...own, later] : own;
 }

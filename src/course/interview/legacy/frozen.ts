@@ -1,6 +1,6 @@
 /** Puts the verdict and the scorecard that earlier versions stored into words, so that only this file knows their rules. */
 import * as v from 'valibot';
-import { Level, type Decision } from '../../../shared/contract/course/questions.ts';
+import { Level, type StoredVerdict } from '../../../shared/contract/course/questions.ts';
 import { Exercise, Grade, Observation } from '../../../shared/contract/interview/scorecard.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import { capitalized } from '../../../shared/util/text.ts';
@@ -32,7 +32,7 @@ export const StoredDecision = v.object({
 });
 export type StoredDecision = v.InferOutput<typeof StoredDecision>;
 
-export function freeze(stored: StoredDecision): Decision {
+export function freeze(stored: StoredDecision): StoredVerdict {
   const { level, grade, points, of, reasons, scorecard } = stored;
   const sections = [
     ...listUnder('What else stood in the way', reasons),
@@ -53,7 +53,7 @@ function inWords({ level, grade, points, needed, of, scorecard }: StoredDecision
   return `${verdict}${grade === 'strong-no-hire' ? '' : ' at best'}, whatever your text covers.`;
 }
 
-type Section = Decision['sections'][number];
+type Section = StoredVerdict['sections'][number];
 
 function sectionOf({ area, rating, evidence, practice, exercise }: v.InferOutput<typeof RatedArea>): Section {
   return {

@@ -5,7 +5,7 @@ import { Stage } from '../../../shared/contract/interview/stages.ts';
 import { Probing, roundFrom, withoutOpenBoxes, Walkthroughs } from './round.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
 import { withConversation, withoutRequest } from './conversation.ts';
-import { earlierDecision, Flaw } from './decision.ts';
+import { earlierDecision, StoredFlaw } from './decision.ts';
 import { freeze, StoredDecision } from './frozen.ts';
 import { withoutOpenIncident } from './incidents.ts';
 import { asGuided, OneStageMock, withOtherStages } from './one-stage.ts';
@@ -62,7 +62,7 @@ const Earlier = v.object({
     }),
   ),
   review: v.optional(v.object({ ...SavedReview.entries, decision: v.nullish(ModelDecision) })),
-  tryouts: v.optional(v.record(v.string(), v.object({ flaws: v.optional(v.array(Flaw)) })), {}),
+  tryouts: v.optional(v.record(v.string(), v.object({ flaws: v.optional(v.array(StoredFlaw)) })), {}),
 });
 type Earlier = v.InferOutput<typeof Earlier>;
 

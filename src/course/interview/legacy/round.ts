@@ -9,7 +9,7 @@ import { DiveState, probeOf, appendLine } from '../deep-dives/state.ts';
 import { challengeFor, type Agenda } from '../challenges/agenda.ts';
 import { recordOfTrial, startTrial, type TrialState } from '../challenges/attempts.ts';
 import { challengeOfDive, recordOfDive, type ChallengeRecord, type Heading } from '../challenges/record.ts';
-import type { Round } from '../challenges/round.ts';
+import type { ChallengeRound } from '../challenges/round.ts';
 import type { TrialResult } from '../../../shared/contract/interview/challenge-step.ts';
 import { IMPLIED_RACE } from '../../pack/challenges/implied-race.ts';
 
@@ -22,7 +22,7 @@ const BOXES = {
 } as const;
 
 /** An interview that was left in that challenge goes on in the walk-through, with its answers and paths. */
-export function withoutOpenBoxes<Stored extends Round>(round: Stored): Stored {
+export function withoutOpenBoxes<Stored extends ChallengeRound>(round: Stored): Stored {
   const { open, approach = AS_DRAWN } = round;
   if (open?.kind !== 'trial' || open.id !== BOXES.id) return round;
   const answers = { ...approach.answers, ...open.approach.answers };
@@ -64,7 +64,7 @@ type Probing = v.InferOutput<typeof Probing>;
 /**
  * The round of an older interview. What has ended becomes records, and what was under way becomes the open challenge.
  */
-export function roundFrom(agenda: Agenda, walkthroughs: Walkthroughs, probing: Probing | undefined): Round {
+export function roundFrom(agenda: Agenda, walkthroughs: Walkthroughs, probing: Probing | undefined): ChallengeRound {
   const rounds = Object.values(walkthroughs);
   const isWalked = rounds[0]?.result !== undefined || probing !== undefined || defensesIn(walkthroughs).length > 0;
   const walked = rounds.length > 0 && isWalked ? [recordOfWalkthroughs(walkthroughs)] : [];

@@ -20,13 +20,13 @@ import { rowOfJob } from './marks.ts';
 import { outcomeOf } from './outcome.ts';
 
 /** A row with what it takes to store its mark. */
-export interface Row extends ComparedRow {
+export interface MarkableRow extends ComparedRow {
   /** The index of its point in the rubric of a question. */
   readonly point?: { readonly asked: Asked; readonly index: number };
   readonly topic?: string | undefined;
 }
 
-interface PlacedRow extends Row {
+interface PlacedRow extends MarkableRow {
   readonly part: ComparedPart;
   /** The stage after which a guided round shows it. */
   readonly after: Stage;
@@ -71,7 +71,7 @@ export function listOtherPoints(interview: Interview): ComparedRow[] {
     .map(toRow);
 }
 
-export function findRow(id: string, interview: Interview): Row | undefined {
+export function findRow(id: string, interview: Interview): MarkableRow | undefined {
   const points = interview.answers.asked.flatMap((asked) => listPoints(asked, interview));
   return [...listPlacedRows(interview), ...points].find((row) => row.id === id);
 }
@@ -81,7 +81,7 @@ function listAskedRows(interview: Interview): PlacedRow[] {
 }
 
 /** A test that ran has settled its points. One that the candidate marked with an earlier version keeps its row. */
-function isAsked({ point, mark }: Row, { scenario, challenges }: Interview): boolean {
+function isAsked({ point, mark }: MarkableRow, { scenario, challenges }: Interview): boolean {
   if (point?.asked !== scenario || mark !== undefined) return true;
   const ran = challenges.filter((each) => outcomeOf(each) !== 'not tested' && !each.isGap).map(({ id }) => id);
   return !scenario.question.challenges?.some(
@@ -89,11 +89,11 @@ function isAsked({ point, mark }: Row, { scenario, challenges }: Interview): boo
   );
 }
 
-function toRow({ id, strong, own, mark, finding }: Row): ComparedRow {
+function toRow({ id, strong, own, mark, finding }: MarkableRow): ComparedRow {
   return { id, strong, own, mark, finding };
 }
 
-function markOf(id: string, { state }: Interview): Row['mark'] {
+function markOf(id: string, { state }: Interview): MarkableRow['mark'] {
   return state.compared?.find((row) => row.id === id)?.mark;
 }
 
@@ -112,7 +112,7 @@ function compareJobs(interview: Interview): PlacedRow[] {
 }
 
 /** Where marks decide whether the scenario counts, a tick from an earlier checklist or a language model is one too. */
-function listPoints(asked: Asked, interview: Interview): Row[] {
+function listPoints(asked: Asked, interview: Interview): MarkableRow[] {
   // A question's own id differs from mock to mock, and a later mock has to find the same row.
   const place = interview.answers.asked.findIndex(({ id }) => id === asked.id) + 1;
   const reviewed = interview.state.review?.points[asked.id];
@@ -124,7 +124,7 @@ function listPoints(asked: Asked, interview: Interview): Row[] {
   });
 }
 
-function findingOf({ verdict, quote = '', note = '' }: Partial<ReviewedPoint> = {}): Row['finding'] {
+function findingOf({ verdict, quote = '', note = '' }: Partial<ReviewedPoint> = {}): MarkableRow['finding'] {
   return verdict ? { verdict, quote, note } : undefined;
 }
 
@@ -142,8 +142,8 @@ function listPlacedRows(interview: Interview): PlacedRow[] {
 }
 
 /** A pack whose guide names no stages has its points on both notes with the later one. */
-function placeOnNotes(question: WrittenQuestion, rows: readonly Row[]): PlacedRow[] {
-  const place = (row: Row, part: 'api' | 'data-model', answersChallenge = false): PlacedRow => ({
+function placeOnNotes(question: WrittenQuestion, rows: readonly MarkableRow[]): PlacedRow[] {
+  const place = (row: MarkableRow, part: 'api' | 'data-model', answersChallenge = false): PlacedRow => ({
     ...row,
     part,
     after: answersChallenge ? 'deep-dives' : part,

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import type { Stage } from '../../../shared/contract/interview/stages.ts';
 import type { Failure } from '../../../shared/contract/design/verdict.ts';
 import { BUILT_IN_ID } from '../../pack/built-in.ts';
-import { Walked, type Flaw, type Job } from '../challenges/walked.ts';
+import { Walked, type WalkthroughFlaw, type Job } from '../challenges/walked.ts';
 import { EndedChallenge, failureOf } from './failure.ts';
 import { MarkedRow } from './marks.ts';
 import { isTest, outcomeOf } from './outcome.ts';
@@ -41,9 +41,9 @@ export function topicOfStage(stage: PracticedStage): string {
   return `${BUILT_IN_ID}/${STAGE_TOPICS[stage]}`;
 }
 
-export type Gap =
+export type InterviewGap =
   | { readonly kind: 'failed test' | 'fixed test'; readonly challenge: EndedChallenge; readonly failure: Failure }
-  | { readonly kind: 'flaw'; readonly flaw: Flaw; readonly topic: string | undefined }
+  | { readonly kind: 'flaw'; readonly flaw: WalkthroughFlaw; readonly topic: string | undefined }
   | { readonly kind: 'skipped stages'; readonly stages: readonly SkippableStage[] }
   | {
       readonly kind: 'skipped tests' | 'skipped dives';
@@ -83,7 +83,7 @@ export function isSkipped(stage: Stage, { stages, conversation }: MockRecord): b
  * Lists a mock's gaps, the worst first: open flaws, fixed ones, unsolved or skipped work, estimates, and last the doubts
  * about boxes. The candidate's own marks aren't among them, so that a mark never reorders the review.
  */
-export function findGaps(record: MockRecord): Gap[] {
+export function findGaps(record: MockRecord): InterviewGap[] {
   const { challenges, walked, wrongEstimates } = record;
   const [tests, dives] = [challenges.filter(isTest), challenges.filter((each) => !isTest(each))];
   const broken = (kind: 'failed test' | 'fixed test', outcome: string) =>
@@ -98,7 +98,7 @@ export function findGaps(record: MockRecord): Gap[] {
     .filter(({ standing }) => standing === 'unusual')
     .map((job) => ({ kind: 'unusual box', job }) as const);
   const stages = SKIPPABLE.filter((stage) => isSkipped(stage, record));
-  const gaps: Gap[] = [
+  const gaps: InterviewGap[] = [
     ...harming(failed, 'wrong data'),
     ...outages.filter(({ challenge }) => !challenge.isGap),
     ...flaws.filter(({ flaw }) => !flaw.isAboutSize),
@@ -119,17 +119,17 @@ export function findGaps(record: MockRecord): Gap[] {
   return gaps.length === 0 ? [] : [...gaps, ...unusual.filter(({ job }) => !job.isUnfit)];
 }
 
-function findJobOf({ job }: Flaw, { walked }: MockRecord): Job | undefined {
+function findJobOf({ job }: WalkthroughFlaw, { walked }: MockRecord): Job | undefined {
   return walked.jobs.find(({ id }) => id === job);
 }
 
-function findSkipped(kind: 'skipped tests' | 'skipped dives', all: readonly EndedChallenge[]): Gap[] {
+function findSkipped(kind: 'skipped tests' | 'skipped dives', all: readonly EndedChallenge[]): InterviewGap[] {
   const challenges = all.filter((each) => each.isSkipped);
   return challenges.length > 0 ? [{ kind, challenges, of: all.length }] : [];
 }
 
 /** The approach that a candidate chose says more than that they didn't get to the end. */
-function findGapOfDive(challenge: EndedChallenge): Gap | [] {
+function findGapOfDive(challenge: EndedChallenge): InterviewGap | [] {
   const weak = challenge.dive?.comparison.find(({ unfit, isChosen }) => isChosen && unfit !== undefined);
   if (weak) return { kind: 'weak approach', challenge, name: weak.name, unfit: weak.unfit! };
   return challenge.standing === 'unsolved' && !challenge.isSkipped ? { kind: 'unsolved dive', challenge } : [];

@@ -1,7 +1,7 @@
 /** A gap in one sentence. The worst one heads the review of a mock, and stands for it in every list. */
 import { counted } from '../../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../../shared/util/text.ts';
-import { findGaps, type Gap, type MockRecord, type SkippableStage } from './gaps.ts';
+import { findGaps, type InterviewGap, type MockRecord, type SkippableStage } from './gaps.ts';
 import { isRunTest, outcomeOf } from './outcome.ts';
 
 const TESTS = { load: 'load test', incident: 'incident', race: 'race' } as const;
@@ -18,7 +18,7 @@ export function describeSkipped(stages: readonly SkippableStage[]): string {
   return `you skipped ${listed(stages.map((stage) => `the ${stage}`))}`;
 }
 
-export function stateGap(gap: Gap): string {
+export function stateGap(gap: InterviewGap): string {
   switch (gap.kind) {
     case 'failed test':
       return `${gap.challenge.isFixUntested ? 'Fix not tested: ' : ''}${gap.failure.harm}`;
@@ -59,7 +59,7 @@ export function stateSurvival({ challenges, walked }: MockRecord): string {
   return challenges.some(({ run }) => run) ? 'No run has judged your design.' : 'No test ran on your design.';
 }
 
-function nameOrCount({ challenges, of }: Extract<Gap, { challenges: unknown }>, noun: string): string {
+function nameOrCount({ challenges, of }: Extract<InterviewGap, { challenges: unknown }>, noun: string): string {
   if (challenges.length === 1) return `the ${noun} “${challenges[0]!.title}”`;
   if (challenges.length < of) return `${challenges.length} of ${of} ${noun}s`;
   return of === 2 ? `both ${noun}s` : `all ${of} ${noun}s`;

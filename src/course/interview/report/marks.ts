@@ -1,12 +1,12 @@
 /** The candidate's marks on the comparison, as they are stored. */
 import * as v from 'valibot';
-import { Mark } from '../../../shared/contract/interview/comparison.ts';
-import type { Flaw } from '../challenges/walked.ts';
+import { PointMark } from '../../../shared/contract/interview/comparison.ts';
+import type { WalkthroughFlaw } from '../challenges/walked.ts';
 
 /** A marked row has its own text, because the lists and the record of mistakes read it without the pack. */
 export const MarkedRow = v.object({
   id: v.string(),
-  mark: Mark,
+  mark: PointMark,
   strong: v.string(),
   /** The id of the topic that teaches it. */
   topic: v.optional(v.string()),
@@ -18,6 +18,6 @@ export function rowOfJob(id: string): string {
 }
 
 /** A job that nothing does has one row, and not two. */
-export function rowOfFlaw({ id, job }: Flaw): string {
+export function rowOfFlaw({ id, job }: WalkthroughFlaw): string {
   return job === undefined ? id : rowOfJob(job);
 }

@@ -1,5 +1,5 @@
 /** What happened when code tested a design. Every place that lists a mock derives its result from this. */
-import type { Outcome } from '../../../shared/contract/interview/report.ts';
+import type { InterviewOutcome } from '../../../shared/contract/interview/report.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
 
 type Ended = Pick<ChallengeRecord, 'standing' | 'breaks' | 'mistake' | 'isSkipped'> & { readonly inWords?: unknown };
@@ -15,7 +15,7 @@ export function isRunTest({ kind }: { readonly kind: string }): boolean {
 }
 
 /** A standing also reflects hints and answers in words. The outcome reflects only the runs. */
-export function outcomeOf({ standing, breaks, mistake, inWords }: Ended): Outcome {
+export function outcomeOf({ standing, breaks, mistake, inWords }: Ended): InterviewOutcome {
   switch (standing) {
     case 'held':
       return 'held';

@@ -7,7 +7,7 @@ import type { ChallengeRecord } from '../challenges/record.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
 import type { Interview } from '../interview.ts';
 import { isWritten } from '../material.ts';
-import { STAGE_TOPICS, topicOfStage, type Gap, type PracticedStage } from './gaps.ts';
+import { STAGE_TOPICS, topicOfStage, type InterviewGap, type PracticedStage } from './gaps.ts';
 import { findDrillOrFlowQuestion, chooseRemedy } from './remedy.ts';
 
 const STAGE_LABELS: Readonly<Record<PracticedStage, string>> = {
@@ -18,7 +18,7 @@ const STAGE_LABELS: Readonly<Record<PracticedStage, string>> = {
 };
 
 /** Where a gap leads, if the pack names something that teaches it. */
-export function linkGapToPractice(gap: Gap, interview: Interview): PracticeLink | undefined {
+export function linkGapToPractice(gap: InterviewGap, interview: Interview): PracticeLink | undefined {
   switch (gap.kind) {
     case 'failed test':
     case 'fixed test':

@@ -1,11 +1,11 @@
 /** Describes a test of the design for the review: what happened in its runs, and never what the candidate knew. */
 import { passes, tellOtherBreaches } from '../../../shared/contract/flow/report.ts';
-import type { Outcome, ReportedTest } from '../../../shared/contract/interview/report.ts';
+import type { InterviewOutcome, ReportedTest } from '../../../shared/contract/interview/report.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
 import type { Interview } from '../interview.ts';
 import { outcomeOf } from './outcome.ts';
 
-const LABELS: Readonly<Record<Outcome, string>> = {
+const LABELS: Readonly<Record<InterviewOutcome, string>> = {
   'still breaks': 'Still breaks',
   'broke, then held': 'Broke, then held',
   held: 'Held',

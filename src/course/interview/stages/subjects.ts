@@ -38,4 +38,4 @@ export const SUBJECTS = {
   team: 'team, engineer, headcount, timeline, deadline, launch date',
 } as const;
 
-export type Subject = keyof typeof SUBJECTS;
+export type StageSubject = keyof typeof SUBJECTS;

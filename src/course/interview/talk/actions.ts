@@ -4,12 +4,12 @@ import { FLOW_FAULTS } from '../../../shared/contract/flow/flow.ts';
 import { extractJsonObjects } from '../replies.ts';
 import { Situation } from './situation.ts';
 
-const Action = v.variant('do', [
+const InterviewerAction = v.variant('do', [
   ...Situation.options,
   v.object({ do: v.picklist(['rerun', 'correct', 'show']), run: v.number() }),
   v.object({ do: v.literal('end') }),
 ]);
-export type Action = v.InferOutput<typeof Action>;
+export type InterviewerAction = v.InferOutput<typeof InterviewerAction>;
 
 /** The examples are from a library, which no scenario is about. */
 export const ABOUT_ACTIONS = `# How to act
@@ -41,7 +41,7 @@ const DATA = /(?:```\w*\s*)?\{\s*["“]\w+["”]\s*:/gu;
 /** The same while it's still arriving. */
 const PARTIAL_DATA = /(?:`{1,3}\w*\s*)?(?:\{\s*(?:["“]\w*["”]?\s*)?)?$/u;
 
-export interface Reply {
+export interface InterviewerReply {
   /** What the candidate hears. */
   readonly words: string;
   /** The object at its end, if it has one with the wanted key. */
@@ -49,7 +49,7 @@ export interface Reply {
 }
 
 /** Separates a reply's words from its data. Other JSON, such as an example of a request's body, is a part of the words. */
-export function splitReply(reply: string, key: string): Reply {
+export function splitReply(reply: string, key: string): InterviewerReply {
   for (const { index } of reply.matchAll(DATA)) {
     const [data] = extractJsonObjects(reply.slice(index));
     if (data && key in data) return { words: reply.slice(0, index).trim(), data };
@@ -64,7 +64,7 @@ export function wordsSoFar(partial: string): string {
 }
 
 /** Returns the action, or what is wrong with it. */
-export function parseAction(data: unknown): Action | string {
-  const { success, output, issues } = v.safeParse(Action, data);
+export function parseAction(data: unknown): InterviewerAction | string {
+  const { success, output, issues } = v.safeParse(InterviewerAction, data);
   return success ? output : issues.map((issue) => `${v.getDotPath(issue) ?? 'do'}: ${issue.message}`).join(' ');
 }

@@ -3,10 +3,10 @@ import * as v from 'valibot';
 import { TrialResult } from '../../../shared/contract/interview/challenge-step.ts';
 import { Approach } from '../../../shared/contract/design/challenge.ts';
 import { Level, Quoted, Said } from '../../../shared/contract/course/questions.ts';
-import { Usage } from '../../../shared/contract/interview/talk.ts';
+import { ModelUsage } from '../../../shared/contract/interview/talk.ts';
 import { Situation } from './situation.ts';
 
-const Line = v.object({
+const ConversationLine = v.object({
   /** A `note` tells only the interviewer why an action has failed. */
   from: v.picklist([...Said.entries.from.options, 'note']),
   text: v.string(),
@@ -17,10 +17,10 @@ const Line = v.object({
   /** The number of the run whose result stands here. */
   run: v.optional(v.number()),
 });
-export type Line = v.InferOutput<typeof Line>;
+export type ConversationLine = v.InferOutput<typeof ConversationLine>;
 
 /** The candidate's part of a run, as the translator has written it down. */
-export const Reading = v.object({
+export const TranslatedRun = v.object({
   /** The board with what the candidate has only described, and with their statements. */
   text: v.string(),
   approach: Approach,
@@ -28,9 +28,9 @@ export const Reading = v.object({
   /** What we added or left out without their words. */
   assumed: v.array(v.string()),
 });
-export type Reading = v.InferOutput<typeof Reading>;
+export type TranslatedRun = v.InferOutput<typeof TranslatedRun>;
 
-export const Result = v.object({
+export const RunResult = v.object({
   ...TrialResult.entries,
   /** The one line that the candidate sees. */
   line: v.string(),
@@ -39,7 +39,7 @@ export const Result = v.object({
   /** All that the interviewer hears, a sentence each. */
   findings: v.array(v.string()),
 });
-export type Result = v.InferOutput<typeof Result>;
+export type RunResult = v.InferOutput<typeof RunResult>;
 
 const attempt = {
   situation: Situation,
@@ -50,7 +50,7 @@ const attempt = {
 };
 
 /** A run has its own heading, so that a stored review stays as it was when the pack changes. */
-const Run = v.object({
+const ConversationRun = v.object({
   ...v.omit(v.object(attempt), ['replaces']).entries,
   /** Runs are numbered from 1. */
   number: v.number(),
@@ -59,10 +59,10 @@ const Run = v.object({
   subject: v.string(),
   /** What it covered, if that was only a part of one of the scenario's races. */
   part: v.optional(v.string()),
-  reading: Reading,
-  result: Result,
+  reading: TranslatedRun,
+  result: RunResult,
 });
-export type Run = v.InferOutput<typeof Run>;
+export type ConversationRun = v.InferOutput<typeof ConversationRun>;
 
 export const Awaited = v.variant('kind', [
   /** The interviewer's next words. */
@@ -74,7 +74,7 @@ export const Awaited = v.variant('kind', [
     refused: v.optional(v.object({ reply: v.string(), problems: v.array(v.string()) })),
   }),
   /** The checker's result, which needs a thread and no language model. */
-  v.object({ kind: v.literal('result'), ...attempt, reading: Reading }),
+  v.object({ kind: v.literal('result'), ...attempt, reading: TranslatedRun }),
   v.object({ kind: v.literal('feedback') }),
 ]);
 export type Awaited = v.InferOutput<typeof Awaited>;
@@ -96,17 +96,17 @@ const Feedback = v.object({
 export const Conversation = v.object({
   model: v.string(),
   level: Level,
-  said: v.array(Line),
+  said: v.array(ConversationLine),
   /** The drawing as of the candidate's last message. */
   board: v.optional(v.string(), ''),
-  runs: v.optional(v.array(Run), []),
+  runs: v.optional(v.array(ConversationRun), []),
   /** The translator's latest usable reply, from which it goes on. */
   translation: v.optional(v.string()),
   /** The number of the run that plays on the board. */
   shown: v.optional(v.number()),
   awaited: v.optional(Awaited),
   feedback: v.optional(Feedback),
-  usage: v.optional(Usage, { requests: 0, tokens: 0 }),
+  usage: v.optional(ModelUsage, { requests: 0, tokens: 0 }),
   /** Whether the candidate has agreed to go on beyond the setting Requests Per Mock. */
   isExtended: v.optional(v.boolean()),
   /** Whether the interview went on as a written mock, whose review it then gets. */
@@ -114,21 +114,21 @@ export const Conversation = v.object({
 });
 export type Conversation = v.InferOutput<typeof Conversation>;
 
-export function withLine(conversation: Conversation, line: Omit<Line, 'sketch'>): Conversation {
+export function withLine(conversation: Conversation, line: Omit<ConversationLine, 'sketch'>): Conversation {
   return { ...conversation, said: [...conversation.said, { ...line, sketch: '' }] };
 }
 
-export function titleOfRun({ title, part }: Run): string {
+export function titleOfRun({ title, part }: ConversationRun): string {
   return part === undefined ? title : `${title} (${part})`;
 }
 
 /** The candidate's turns. */
-export function turnsOf(said: readonly Line[]): string[] {
+export function turnsOf(said: readonly ConversationLine[]): string[] {
   return said.flatMap(({ from, text }) => (from === 'candidate' && text !== '' ? text : []));
 }
 
 /** Everything that the candidate has said, as their answer. */
-export function answerOf(said: readonly Line[]): string {
+export function answerOf(said: readonly ConversationLine[]): string {
   return turnsOf(said).join('\n\n').trim();
 }
 

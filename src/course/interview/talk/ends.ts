@@ -2,14 +2,14 @@
 import type { Level } from '../../../shared/contract/course/questions.ts';
 import type { Interview } from '../interview.ts';
 import { SPOKEN_STEPS, stagedSteps } from '../steps.ts';
-import { answerOf, turnsOf, type Line, type Run } from './conversation.ts';
+import { answerOf, turnsOf, type ConversationLine, type ConversationRun } from './conversation.ts';
 import type { LinkedMock } from './linked.ts';
 import { mergeRecords, recordRuns } from './records.ts';
 
 /** The stages stay, because they have the format and the clock. The questions that were typed open the conversation. */
 export function beginConversation(interview: Interview, { model, level }: { model: string; level: Level }): Interview {
   const stages = interview.state.stages!;
-  const said = stages.asked.flatMap(({ question, answer }): Line[] => [
+  const said = stages.asked.flatMap(({ question, answer }): ConversationLine[] => [
     { from: 'candidate', text: question, sketch: '' },
     { from: 'interviewer', text: answer, sketch: '' },
   ]);
@@ -36,9 +36,18 @@ export function endConversation(interview: Interview): Interview {
 }
 
 /** Ends the interview with what the learner's own assistant has run. Its words stay in the assistant's chat. */
-export function endAsLedElsewhere(interview: Interview, { level, took, feedback }: LinkedMock, runs: Run[]): Interview {
+export function endAsLedElsewhere(
+  interview: Interview,
+  { level, took, feedback }: LinkedMock,
+  runs: ConversationRun[],
+): Interview {
   const { state, context, scenario } = beginConversation(interview, { model: '', level });
-  const said = runs.map(({ number, result }): Line => ({ from: 'run', text: result.line, sketch: '', run: number }));
+  const said = runs.map(({ number, result }): ConversationLine => ({
+    from: 'run',
+    text: result.line,
+    sketch: '',
+    run: number,
+  }));
   const design = runs.at(-1)?.reading.text ?? '';
   const ended = endConversation(
     interview.with({

@@ -10,8 +10,8 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import type { TrialPool } from '../challenges/trials.ts';
 import type { WrittenQuestion } from '../material.ts';
 import { ScenarioRef } from '../past.ts';
-import { MAX_TOPICS, type Run } from './conversation.ts';
-import { buildRun, runTest, type Played } from './result.ts';
+import { MAX_TOPICS, type ConversationRun } from './conversation.ts';
+import { buildRun, runTest, type PlayedResult } from './result.ts';
 import { NamedTest } from './situation.ts';
 import { buildTest } from './test.ts';
 
@@ -54,7 +54,7 @@ export async function playInput(
   number: number,
   question: WrittenQuestion,
   pool: TrialPool,
-): Promise<{ readonly run: Run; readonly playback: Played['playback'] }> {
+): Promise<{ readonly run: ConversationRun; readonly playback: PlayedResult['playback'] }> {
   const test = buildTest(situation, question);
   const played = await runTest(test, { text, approach, variant: 0 }, pool);
   if (!played) throw new UserError('The run took too long.');

@@ -6,7 +6,12 @@ import type { FlowFault, FlowTask } from '../../../shared/contract/flow/flow.ts'
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { linesOf } from '../../../design/flow/language/compile.ts';
-import { nameInHeading, parseSections, type Section, type Sections } from '../../../design/flow/language/sections.ts';
+import {
+  nameInHeading,
+  parseSections,
+  type FlowSection,
+  type Sections,
+} from '../../../design/flow/language/sections.ts';
 import { givenOf } from '../../../design/flow/prepare.ts';
 
 const HARM = /,? else "(.*)"$/u;
@@ -15,7 +20,7 @@ const COUNTED_OPERATION = /\b(?:succeeded|failed|returned)\((\w+)/gu;
 const SOMETIMES = /^sometimes/u;
 
 const sectionsOf = (task: FlowTask): Sections => parseSections(linesOf(givenOf(task)));
-const nameOf = ({ text }: Section): string => nameInHeading(text);
+const nameOf = ({ text }: FlowSection): string => nameInHeading(text);
 
 /** The names of the operations that the candidate has to describe, for each part. */
 export function listParts(task: FlowTask): string[][] {
@@ -63,7 +68,7 @@ export function narrowRace(
   const names = sections.operations.map(nameOf);
   refuseOthers('operation', wanted ?? [], names);
   refuseOthers('fault', faults, task.faults);
-  const isApart = ({ text }: Section): boolean => SEPARATELY.test(text);
+  const isApart = ({ text }: FlowSection): boolean => SEPARATELY.test(text);
   const chosen = sections.operations.filter((each) => wanted?.includes(nameOf(each)) ?? true);
   const hasMainPart = chosen.some((each) => !isApart(each));
   const operations = sections.operations.filter((each) => (isApart(each) ? chosen.includes(each) : hasMainPart));

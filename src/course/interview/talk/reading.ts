@@ -13,7 +13,7 @@ import { Boxes } from '../../../design/flow/boxes.ts';
 import { compileBlock } from '../../../design/flow/prepare.ts';
 import type { Words } from '../quotes.ts';
 import { listDoubtful } from './board.ts';
-import type { Reading } from './conversation.ts';
+import type { TranslatedRun } from './conversation.ts';
 import { listParts } from './race-parts.ts';
 import { setUpTest } from './result.ts';
 import type { RaceTest, Test } from './test.ts';
@@ -31,7 +31,7 @@ export function readTranslation(
   board: string,
   test: Test,
   variant: number,
-): { readonly translation: Translation; readonly reading: Reading } | Unusable {
+): { readonly translation: Translation; readonly reading: TranslatedRun } | Unusable {
   const translation = parseTranslation(
     reply,
     words,
@@ -43,7 +43,12 @@ export function readTranslation(
   return 'text' in reading ? { translation, reading } : reading;
 }
 
-function applyTranslation(translation: Translation, board: string, test: Test, variant: number): Reading | Unusable {
+function applyTranslation(
+  translation: Translation,
+  board: string,
+  test: Test,
+  variant: number,
+): TranslatedRun | Unusable {
   try {
     const drawn = draw(translation, board);
     if (!('text' in drawn)) return drawn;
@@ -59,7 +64,10 @@ function applyTranslation(translation: Translation, board: string, test: Test, v
 }
 
 /** The board with the boxes, arrows and settings that were only described. */
-function draw({ boxes, arrows, settings, roles, paths, answers }: Translation, board: string): Reading | Unusable {
+function draw(
+  { boxes, arrows, settings, roles, paths, answers }: Translation,
+  board: string,
+): TranslatedRun | Unusable {
   const base = isBlank(board) ? EMPTY_BOARD : board;
   const before = readDesign(base);
   const added = boxes.filter(({ id }) => isBlank(board) || !before.boxes.some((box) => box.id === id));
@@ -110,7 +118,7 @@ function draw({ boxes, arrows, settings, roles, paths, answers }: Translation, b
 }
 
 /** A statement that uses a box says that there is an arrow to it. */
-function withFlow(drawn: Reading, { lines }: Translation, check: RaceTest): Reading | Unusable {
+function withFlow(drawn: TranslatedRun, { lines }: Translation, check: RaceTest): TranslatedRun | Unusable {
   if (lines.length === 0) return { problems: ['"lines" is empty.'] };
   const compile = (text: string) => {
     const reading = readDesign(text);
@@ -134,7 +142,11 @@ function withFlow(drawn: Reading, { lines }: Translation, check: RaceTest): Read
   return { ...drawn, text, entries: [...drawn.entries, ...statements] };
 }
 
-function withLoad(drawn: Reading, { paths, mechanisms }: Translation, check: RunChallenge): Reading | Unusable {
+function withLoad(
+  drawn: TranslatedRun,
+  { paths, mechanisms }: Translation,
+  check: RunChallenge,
+): TranslatedRun | Unusable {
   const operations = check.traffic.map(({ name }) => name);
   const stray = paths.find(({ operation }) => !operations.includes(operation));
   if (stray) return { problems: [`There is no operation "${stray.operation}".`] };
@@ -194,7 +206,11 @@ function findObstacle({ questions, obstacle, unmodeled }: ChallengeSetup): Unusa
 }
 
 /** Adds the answers in the words of their questions, and the paths that we had to propose. */
-function withAnswers(reading: Reading, translation: Translation, { questions, paths }: ChallengeSetup): Reading {
+function withAnswers(
+  reading: TranslatedRun,
+  translation: Translation,
+  { questions, paths }: ChallengeSetup,
+): TranslatedRun {
   const { boxes } = readDesign(reading.text);
   const answered = questions.flatMap(({ id, text, options, unit = '', answer }) => {
     const value = options.find((option) => option.id === answer?.value)?.label ?? `${answer?.value} ${unit}`.trim();

@@ -1,19 +1,19 @@
 /** Sums up a conversation's runs as challenge records, from which the review, the plan and Practice work. */
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { unsafeOf, type ChallengeRecord } from '../challenges/record.ts';
-import type { Run } from './conversation.ts';
+import type { ConversationRun } from './conversation.ts';
 import { keyOf } from './situation.ts';
 
-const isBroken = ({ result }: Run): boolean => result.outcome === 'broke' || result.outcome === 'oversized';
+const isBroken = ({ result }: ConversationRun): boolean => result.outcome === 'broke' || result.outcome === 'oversized';
 
 /** One record for each test that ran. A test that never came up has none, so it isn't counted as skipped. */
-export function recordRuns(runs: readonly Run[]): ChallengeRecord[] {
+export function recordRuns(runs: readonly ConversationRun[]): ChallengeRecord[] {
   return [...groupBy(runs, ({ situation }) => keyOf(situation))].map(([id, attempts]) => recordTest(id, attempts));
 }
 
 /** The run that decides how a test ended: the last flaw that is still open, or else the last run that decided anything. */
-export function findDecidingRun(attempts: readonly Run[]): Run {
-  const isFixed = (run: Run): boolean =>
+export function findDecidingRun(attempts: readonly ConversationRun[]): ConversationRun {
+  const isFixed = (run: ConversationRun): boolean =>
     attempts.some(
       (later) =>
         attempts.indexOf(later) > attempts.indexOf(run) && later.result.outcome === 'held' && covers(later, run),
@@ -23,7 +23,7 @@ export function findDecidingRun(attempts: readonly Run[]): Run {
 }
 
 /** Whether a run had all operations and faults of another run of the same test. */
-function covers({ situation: later, part }: Run, { situation: earlier }: Run): boolean {
+function covers({ situation: later, part }: ConversationRun, { situation: earlier }: ConversationRun): boolean {
   const hasAll = (all?: readonly string[], some?: readonly string[]): boolean =>
     all === undefined || (some?.every((each) => all.includes(each)) ?? false);
   if (later.do === 'race' && earlier.do === 'race') return hasAll(later.faults, earlier.faults);
@@ -31,7 +31,7 @@ function covers({ situation: later, part }: Run, { situation: earlier }: Run): b
   return hasAll(later.operations, earlier.operations) && hasAll(later.faults, earlier.faults);
 }
 
-function recordTest(id: string, attempts: readonly Run[]): ChallengeRecord {
+function recordTest(id: string, attempts: readonly ConversationRun[]): ChallengeRecord {
   const deciding = findDecidingRun(attempts);
   const { kind, title, subject, part, variant, situation, reading, result } = deciding;
   const broken = attempts.filter(isBroken);

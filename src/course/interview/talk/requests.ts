@@ -9,12 +9,12 @@ import { LEVEL_NAMES } from '../review.ts';
 import { ABOUT_ACTIONS } from './actions.ts';
 import { tellBoard } from './board.ts';
 import { tellBrief } from './brief.ts';
-import type { Awaited, Line, Run } from './conversation.ts';
+import type { Awaited, ConversationLine, ConversationRun } from './conversation.ts';
 import { buildTest } from './test.ts';
 import { refusalOf, translationPrompt } from './translator.ts';
 import { canAct, variantOf } from './turns.ts';
 
-export interface Message {
+export interface ChatMessage {
   readonly role: 'user' | 'assistant';
   readonly text: string;
 }
@@ -33,13 +33,13 @@ const OUTCOMES = {
 
 const MINUTE = 60_000;
 
-const user = (text: string): Message => ({ role: 'user', text });
+const user = (text: string): ChatMessage => ({ role: 'user', text });
 
 /**
  * The whole request, and then shorter ones for models with less room.
  * @param guide the text of media/interviewer.md
  */
-export function* requestsFor(interview: Interview, awaited: Awaited, guide: string): Generator<Message[]> {
+export function* requestsFor(interview: Interview, awaited: Awaited, guide: string): Generator<ChatMessage[]> {
   const conversation = interview.state.conversation!;
   if (awaited.kind === 'result') return;
   const { said, runs, level } = conversation;
@@ -105,7 +105,10 @@ function tellTask(interview: Interview, kind: 'reply' | 'feedback'): string {
   return `(The candidate's board:)\n${tellBoard(conversation.board)}\n\n(You lead a ${LEVEL_NAMES[conversation.level]} system design interview, which takes careful reasoning about concurrency, load and failures. ${task})`;
 }
 
-function messageOf({ from, text, action, run: number }: Line, runs: readonly Run[]): Message {
+function messageOf(
+  { from, text, action, run: number }: ConversationLine,
+  runs: readonly ConversationRun[],
+): ChatMessage {
   if (from === 'interviewer') return { role: 'assistant', text: [text, action].filter(Boolean).join('\n') };
   if (from === 'heading') return user(`(The interview turned to: ${text}.)`);
   if (from === 'note') return user(`(${text})`);
@@ -117,7 +120,7 @@ function messageOf({ from, text, action, run: number }: Line, runs: readonly Run
   return user([quoted(text), ...remarks].join('\n'));
 }
 
-export function tellRun({ number, reading, result }: Run, remark = ''): string {
+export function tellRun({ number, reading, result }: ConversationRun, remark = ''): string {
   const lines = [
     result.line,
     ...result.findings,

@@ -9,18 +9,18 @@ import {
   trialOfRace,
   trialOfRun,
   type PlayedTrial,
-  type Trial,
+  type ChallengeTrial,
   type TrialInput,
   type TrialPool,
 } from '../challenges/trials.ts';
 import { stateVerdict } from '../challenges/verdict.ts';
-import type { Result, Run } from './conversation.ts';
+import type { RunResult, ConversationRun } from './conversation.ts';
 import { listPromises, tellWithoutPromises, withOnlyPromise } from './race-parts.ts';
 import type { RaceTest, Test } from './test.ts';
 
-export type Played = Result & { readonly playback?: Playback };
+export type PlayedResult = RunResult & { readonly playback?: Playback };
 
-function trialOf(check: Test['check']): Trial {
+function trialOf(check: Test['check']): ChallengeTrial {
   return check.kind === 'race' ? trialOfRace(check, check.task) : trialOfRun(check);
 }
 
@@ -29,7 +29,7 @@ export function setUpTest({ check }: Test, input: TrialInput): ChallengeSetup {
 }
 
 /** Resolves to undefined if the pool was stopped. */
-export async function runTest(test: Test, input: TrialInput, pool: TrialPool): Promise<Played | undefined> {
+export async function runTest(test: Test, input: TrialInput, pool: TrialPool): Promise<PlayedResult | undefined> {
   const { check } = test;
   const played = await trialOf(check).play(input, pool);
   if (!played) return undefined;
@@ -48,16 +48,16 @@ export async function runTest(test: Test, input: TrialInput, pool: TrialPool): P
 }
 
 /** A run that decided nothing is no news for the candidate, unless it has a remark to show. */
-export function isEmptyResult({ outcome, measured }: Result): boolean {
+export function isEmptyResult({ outcome, measured }: RunResult): boolean {
   return outcome === 'unchecked' && !measured;
 }
 
 export function buildRun(
   number: number,
-  { situation, variant, reading }: Pick<Run, 'situation' | 'variant' | 'reading'>,
+  { situation, variant, reading }: Pick<ConversationRun, 'situation' | 'variant' | 'reading'>,
   { check: { kind, title, subject }, part }: Test,
-  result: Result,
-): Run {
+  result: RunResult,
+): ConversationRun {
   return { number, situation, variant, kind, title, subject, part, reading, result };
 }
 
@@ -67,7 +67,7 @@ function isEmptyPass({ outcome, report }: PlayedTrial): boolean {
 }
 
 /** @param whole the search with all promises, if `played` had only one */
-function wordRace(played: PlayedTrial, { task }: RaceTest, whole = played.report): Played {
+function wordRace(played: PlayedTrial, { task }: RaceTest, whole = played.report): PlayedResult {
   const { outcome, fact, failure, report } = played;
   const steps = (report?.failure?.story.rows ?? []).map(
     ({ who, label, result }) => `${who}: ${label}${result && ` → ${result}`}`,
@@ -98,7 +98,7 @@ function listBreaches(report: FlowReport | undefined): { summary: string; cause:
   return [{ summary: report.summary, cause: diagnosis?.cause ?? '' }, ...others];
 }
 
-function wordLoad(played: PlayedTrial, check: RunChallenge, test: Test, input: TrialInput): Played {
+function wordLoad(played: PlayedTrial, check: RunChallenge, test: Test, input: TrialInput): PlayedResult {
   const setup = setUpTest(test, input);
   const binding = new Binding({ ...input, challenge: check });
   const figures = listGoals(binding).flatMap(({ id, name, wanted }) => {

@@ -3,7 +3,7 @@ import type { ReaderState, Said } from '../../../shared/contract/course/question
 import type { ConversationState } from '../../../shared/contract/interview/talk.ts';
 import type { Interview } from '../interview.ts';
 import { wordsSoFar } from './actions.ts';
-import { titleOfRun, type Conversation, type Run } from './conversation.ts';
+import { titleOfRun, type Conversation, type ConversationRun } from './conversation.ts';
 import { listTopics } from './requests.ts';
 import { isAtLimit } from './turns.ts';
 
@@ -52,7 +52,7 @@ export function listSaid({ said, runs }: Conversation): Said[] {
   });
 }
 
-function viewOfRun(run: Run): NonNullable<Said['run']> {
+function viewOfRun(run: ConversationRun): NonNullable<Said['run']> {
   const { number, situation, reading, result } = run;
   return {
     number,

@@ -16,7 +16,7 @@ export interface DrillDesign {
   readonly approach: Approach;
 }
 
-export interface Explanation {
+export interface DrillExplanation {
   readonly result: string;
   readonly why: string;
 }
@@ -28,7 +28,7 @@ export interface DrillFix {
   /** Whether the author expects this fix to pass. Learners only see the result of its run. */
   readonly holds: boolean;
   readonly design: DrillDesign;
-  readonly explanation?: Explanation;
+  readonly explanation?: DrillExplanation;
 }
 
 /** A drill with everything filled in that its file leaves to its challenge. */
@@ -47,7 +47,7 @@ export interface DrillContent {
   readonly given: DrillDesign;
   /** The box that the author expects the run to blame. */
   readonly fails?: string;
-  readonly cause?: Explanation;
+  readonly cause?: DrillExplanation;
   readonly breakHint?: string;
   readonly hint?: string;
   /** The fixes to offer, in the order in which the author wrote them. */

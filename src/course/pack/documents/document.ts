@@ -1,29 +1,24 @@
 /** A text file of a pack as data in which each part knows its position. JSON and YAML share this interface. */
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
 
-/** A line and a column, both counted from 1. */
-export interface Position {
-  readonly line: number;
-  readonly column: number;
-}
-
-export const FILE_START: Position = { line: 1, column: 1 };
+export const FILE_START: TextPosition = { line: 1, column: 1 };
 
 /** The keys and indices that lead from the whole value to one of its parts. */
 export type DataPath = readonly (string | number)[];
 
-export interface Flaw extends Position {
+export interface DocumentFlaw extends TextPosition {
   readonly message: string;
   readonly remedy: string;
 }
 
 /** Either flaws or a value whose parts can be located. */
 export interface DataDocument {
-  readonly flaws: readonly Flaw[];
+  readonly flaws: readonly DocumentFlaw[];
   readonly value: unknown;
   /** The position of the value at a path, or of the nearest part around it that exists. */
-  locate(path: DataPath): Position;
+  locate(path: DataPath): TextPosition;
   /** The position of the property's key at a path. */
-  locateKey(path: DataPath): Position;
+  locateKey(path: DataPath): TextPosition;
   /** The words before the colon, if the object at a path could be an unquoted text that contains a colon. */
   beforeColon?(path: DataPath): string | undefined;
 }
@@ -58,12 +53,12 @@ export function catchDeepNesting(parse: () => DataDocument): DataDocument {
 }
 
 /** A single mistake often causes several errors. Later ones on the same line only repeat it. */
-export function firstPerLine(flaws: readonly Flaw[]): Flaw[] {
+export function firstPerLine(flaws: readonly DocumentFlaw[]): DocumentFlaw[] {
   const seen = new Set<number>();
   return flaws.filter(({ line }) => !seen.has(line) && seen.add(line));
 }
 
-export function givenTwice(name: unknown, position: Position): Flaw {
+export function givenTwice(name: unknown, position: TextPosition): DocumentFlaw {
   return { ...position, message: `"${String(name)}" is given twice in this object.`, remedy: 'Remove one of the two.' };
 }
 
@@ -71,7 +66,7 @@ export function givenTwice(name: unknown, position: Position): Flaw {
  * Creates a function that turns an offset into a line and column. Line breaks are LF or CRLF. Positions count UTF-16
  * units, like editors.
  */
-export function positionFinder(text: string): (offset: number) => Position {
+export function positionFinder(text: string): (offset: number) => TextPosition {
   const starts = [0];
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) starts.push(at + 1);
   return (offset) => {

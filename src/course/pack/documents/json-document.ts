@@ -7,6 +7,7 @@ import {
   type Node,
   type ParseError,
 } from 'jsonc-parser';
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
 import {
   FENCE_REMEDY,
   firstPerLine,
@@ -16,8 +17,7 @@ import {
   positionFinder,
   type DataDocument,
   type DataPath,
-  type Flaw,
-  type Position,
+  type DocumentFlaw,
 } from './document.ts';
 
 /** Strict JSON: comments, trailing commas and duplicate keys are flaws. */
@@ -75,7 +75,11 @@ const JSON_ERRORS: Readonly<Record<string, { message: string; remedy: string }>>
   },
 };
 
-function jsonFlaws(text: string, errors: readonly ParseError[], positionAt: (offset: number) => Position): Flaw[] {
+function jsonFlaws(
+  text: string,
+  errors: readonly ParseError[],
+  positionAt: (offset: number) => TextPosition,
+): DocumentFlaw[] {
   if (text.trim() === '') return [{ ...positionAt(0), message: 'The file is empty.', remedy: 'Write its content.' }];
   // No line of JSON can begin like this, because its strings end on their line.
   const fence = text.search(/^[ \t]*```/m);
@@ -89,8 +93,8 @@ function jsonFlaws(text: string, errors: readonly ParseError[], positionAt: (off
   );
 }
 
-function repeatedKeys(root: Node | undefined, positionAt: (offset: number) => Position): Flaw[] {
-  const flaws: Flaw[] = [];
+function repeatedKeys(root: Node | undefined, positionAt: (offset: number) => TextPosition): DocumentFlaw[] {
+  const flaws: DocumentFlaw[] = [];
   const open = root ? [root] : [];
   for (let node = open.pop(); node !== undefined; node = open.pop()) {
     const children = node.children ?? [];

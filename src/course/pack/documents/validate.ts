@@ -1,12 +1,12 @@
 /** Validates a parsed file against its schema, and describes each flaw in plain words with its position and remedy. */
 import * as v from 'valibot';
-import type { DataDocument, DataPath, Flaw } from './document.ts';
+import type { DataDocument, DataPath, DocumentFlaw } from './document.ts';
 import { remedyForRemoved } from './removed-fields.ts';
 
 /** The value as the schema returns it, with defaults; null if there are flaws. */
 export interface Validated<Value> {
   readonly value: Value | null;
-  readonly flaws: readonly Flaw[];
+  readonly flaws: readonly DocumentFlaw[];
 }
 
 export function validate<Schema extends v.GenericSchema>(
@@ -58,7 +58,7 @@ function isObject({ type }: v.GenericSchema): boolean {
   return type === 'strict_object' || type === 'record';
 }
 
-function listFlaw(path: DataPath, document: DataDocument): Flaw {
+function listFlaw(path: DataPath, document: DataDocument): DocumentFlaw {
   return {
     ...document.locate(path),
     message: `${nameOf(path)} is a list, which does not fit.`,
@@ -67,7 +67,7 @@ function listFlaw(path: DataPath, document: DataDocument): Flaw {
 }
 
 /** YAML reads a text with a colon as an object. Undefined if the issue has another cause. */
-function unquotedFlaw(issue: Issue, schema: v.GenericSchema, document: DataDocument): Flaw | undefined {
+function unquotedFlaw(issue: Issue, schema: v.GenericSchema, document: DataDocument): DocumentFlaw | undefined {
   if (issue.expected !== 'string' && issue.expected !== TEXT_OR_OBJECT) return undefined;
   const path = pathOf(issue);
   const key = document.beforeColon?.(path);
@@ -115,11 +115,11 @@ function findMissingOuterKey(issue: Issue, issues: readonly Issue[]): Issue | un
 }
 
 /** One value can violate two rules with the same remedy. */
-function distinct(flaws: readonly Flaw[]): Flaw[] {
+function distinct(flaws: readonly DocumentFlaw[]): DocumentFlaw[] {
   return [...new Map(flaws.map((flaw) => [JSON.stringify(flaw), flaw])).values()];
 }
 
-function explainIssue(issue: Issue, schema: v.GenericSchema, document: DataDocument): Flaw {
+function explainIssue(issue: Issue, schema: v.GenericSchema, document: DataDocument): DocumentFlaw {
   const path = pathOf(issue);
   const name = nameOf(path);
   if (issue.kind === 'validation') {

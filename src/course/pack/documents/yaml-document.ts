@@ -13,6 +13,7 @@ import {
   type Pair,
   type YAMLError,
 } from 'yaml';
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
 import {
   givenTwice,
   catchDeepNesting,
@@ -22,8 +23,7 @@ import {
   TOO_DEEP,
   type DataDocument,
   type DataPath,
-  type Flaw,
-  type Position,
+  type DocumentFlaw,
 } from './document.ts';
 
 const OPTIONS = { prettyErrors: false, logLevel: 'error', stringKeys: true, uniqueKeys: false } as const;
@@ -55,7 +55,7 @@ function onlyKeyOf(part: YamlPart | undefined): string | undefined {
   return pair && !other && isScalar(pair.key) && !isCollection(pair.value) ? String(pair.key.value) : undefined;
 }
 
-function explainYamlError(error: YAMLError, text: string, positionAt: (offset: number) => Position): Flaw {
+function explainYamlError(error: YAMLError, text: string, positionAt: (offset: number) => TextPosition): DocumentFlaw {
   const place = positionAt(error.pos[0]);
   if (error.code === 'RESOURCE_EXHAUSTION') return { ...place, ...TOO_DEEP };
   const remedy = remedyFor(error, text);
@@ -73,7 +73,7 @@ const COLUMNS = [...Array(24).keys()];
  * Says which line's indentation is wrong, if that is what the parser stumbled over: the text is valid once that line
  * begins in another column. If it is valid with another value, that value is wrong instead.
  */
-function findMisindentedLine(text: string, { line }: Position): Flaw | null {
+function findMisindentedLine(text: string, { line }: TextPosition): DocumentFlaw | null {
   const lines = text.split('\n').slice(0, line + 2);
   // Other items of the list would only take time.
   const first = lines.findIndex((each) => OUTER_ITEM.test(each));
@@ -108,8 +108,8 @@ function remedyFor({ code, pos: [start] }: YAMLError, text: string): string {
 }
 
 /** Finds aliases and duplicate keys. The parser's own check for duplicates takes quadratic time. */
-function forbiddenYaml(document: Document.Parsed, positionAt: (offset: number) => Position): Flaw[] {
-  const flaws: Flaw[] = [];
+function forbiddenYaml(document: Document.Parsed, positionAt: (offset: number) => TextPosition): DocumentFlaw[] {
+  const flaws: DocumentFlaw[] = [];
   visit(document, {
     Alias: (_, alias) => {
       flaws.push({

@@ -1,5 +1,5 @@
 /** The Markdown files of an exercise. Its page renders them as a lesson, with paths from the exercise's folder. */
-import type { Flaw } from '../documents/document.ts';
+import type { DocumentFlaw } from '../documents/document.ts';
 import { LANGUAGES, STEPS } from './folders.ts';
 import type { Inventory } from '../files/inventory.ts';
 import { renderLesson } from '../markdown/markdown.ts';
@@ -15,7 +15,7 @@ export interface Inspected {
   /** The pictures that the text shows, by their paths in the pack. */
   readonly images: readonly string[];
   /** The pictures and links that the page can't show. */
-  readonly flaws: readonly Flaw[];
+  readonly flaws: readonly DocumentFlaw[];
 }
 
 /** @param folder the exercise's folder */

@@ -15,7 +15,7 @@ interface Token {
 }
 
 /** Code as a sequence of tokens, with the position of each short run of them. */
-export interface Outline {
+export interface CodeOutline {
   readonly tokens: readonly Token[];
   readonly runs: ReadonlyMap<string, number>;
 }
@@ -28,7 +28,7 @@ export const RUN = 12;
  * @param given the starter, whose lines are nobody's own work
  * @param named the code whose names count. All other names look the same
  */
-export function buildOutline(sources: readonly CodeFile[], given: readonly CodeFile[], named = given): Outline {
+export function buildOutline(sources: readonly CodeFile[], given: readonly CodeFile[], named = given): CodeOutline {
   const names = new Set(named.flatMap(({ path, text }) => splitIntoLexemes(path, text).map((lexeme) => lexeme.text)));
   const tokensOf = (files: readonly CodeFile[]): readonly Token[] =>
     files.flatMap(({ path, text: code }) =>
@@ -57,7 +57,7 @@ function indexTokenRuns(tokens: readonly Token[]): ReadonlyMap<string, number> {
 }
 
 /** Counts the runs of tokens that two outlines have in common. */
-export function runsInBoth(one: Outline, other: Outline): number {
+export function runsInBoth(one: CodeOutline, other: CodeOutline): number {
   let both = 0;
   for (const run of one.runs.keys()) if (other.runs.has(run)) both++;
   return both;

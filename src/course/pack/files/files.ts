@@ -6,7 +6,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
  * An entry of a folder. `outside` is a link that leads out of the pack or to an unknown place; it is never followed.
  * `other` can't be read as a file, such as a socket or a broken link.
  */
-export interface Entry {
+export interface FolderEntry {
   readonly name: string;
   readonly kind: 'file' | 'folder' | 'outside' | 'other';
 }
@@ -16,7 +16,7 @@ export interface PackFiles {
   /** The absolute path or URI of the pack. It identifies the pack and is shown to users. */
   readonly root: string;
   /** @throws UserError with a message for users if the folder can't be listed */
-  list(folder: string): Promise<readonly Entry[]>;
+  list(folder: string): Promise<readonly FolderEntry[]>;
   /**
    * @param limit the most bytes to load into memory
    * @throws FileTooLarge above the limit; Error with a message for users if the file can't be read

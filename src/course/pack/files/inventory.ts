@@ -1,7 +1,7 @@
 /**
  * The content of a pack's folder, listed once. So checks give the same result on every disk, and never reach outside.
  */
-import { joinPath, type Entry, type PackFiles } from './files.ts';
+import { joinPath, type FolderEntry, type PackFiles } from './files.ts';
 
 export interface Inventory {
   has(file: string): boolean;
@@ -62,7 +62,7 @@ export async function takeInventory(files: PackFiles): Promise<Inventory> {
   return inventory(kinds, faults, true);
 }
 
-async function list(files: PackFiles, folder: string, faults: InventoryFault[]): Promise<Entry[]> {
+async function list(files: PackFiles, folder: string, faults: InventoryFault[]): Promise<FolderEntry[]> {
   try {
     const entries = (await files.list(folder)).filter(({ name }) => !SKIPPED.test(name));
     return entries.toSorted((left, right) => (left.name < right.name ? -1 : 1));
@@ -77,7 +77,7 @@ async function list(files: PackFiles, folder: string, faults: InventoryFault[]):
   }
 }
 
-function findEntryFault(path: string, name: string, kind: Entry['kind']): Omit<InventoryFault, 'path'> | null {
+function findEntryFault(path: string, name: string, kind: FolderEntry['kind']): Omit<InventoryFault, 'path'> | null {
   if (ODD_NAME.test(name)) {
     return {
       message: `The name ${JSON.stringify(name)} can't be used on every system.`,
@@ -101,7 +101,7 @@ function findEntryFault(path: string, name: string, kind: Entry['kind']): Omit<I
 }
 
 /** Names that are the same file on a system that ignores case. */
-function namesThatClash(folder: string, entries: readonly Entry[]): InventoryFault[] {
+function namesThatClash(folder: string, entries: readonly FolderEntry[]): InventoryFault[] {
   const seen = new Map<string, string>();
   const faults: InventoryFault[] = [];
   for (const { name } of entries) {

@@ -7,14 +7,17 @@ import { ALTERNATIVE, DEBRIEF_FILE, LANGUAGES, SHARED_TESTS, STEPS } from '../ex
 import { INTERVIEW_QUESTIONS_FILE } from '../interview-questions.ts';
 
 /** An `answer` is public, unless its question has `withholdSolution`. */
-export type Access = 'public' | 'withheld' | 'answer';
+export type FileAccess = 'public' | 'withheld' | 'answer';
 
 /** The entries of a folder. A subfolder's name ends in a slash, and it has one access for all its files or a layout. */
-export type Layout<Name = string | RegExp> = readonly (readonly [name: Name, content: Access | Layout])[];
+export type FolderLayout<Name = string | RegExp> = readonly (readonly [
+  name: Name,
+  content: FileAccess | FolderLayout,
+])[];
 
 const ANY_FOLDER = /\/$/;
 
-const CODE_LAYOUT: Layout = [
+const CODE_LAYOUT: FolderLayout = [
   ['README.md', 'public'],
   ['starter/', 'public'],
   ['solution/', 'withheld'],
@@ -22,7 +25,7 @@ const CODE_LAYOUT: Layout = [
   ['mutants/', 'withheld'],
 ];
 
-const EXERCISE_LAYOUT: Layout = [
+const EXERCISE_LAYOUT: FolderLayout = [
   ...CODE_LAYOUT,
   // The edition cuts the hidden cases out of these three.
   ['exercise.json', 'public'],
@@ -40,7 +43,7 @@ const EXERCISE_LAYOUT: Layout = [
   ['harmless.yaml', 'withheld'],
 ];
 
-export const DESIGN_LAYOUT: Layout<string> = [
+export const DESIGN_LAYOUT: FolderLayout<string> = [
   [DESIGN_FILES.question, 'public'],
   [DESIGN_FILES.solution, 'answer'],
   [DESIGN_FILES.diagram, 'answer'],
@@ -49,7 +52,7 @@ export const DESIGN_LAYOUT: Layout<string> = [
   [DESIGN_FILES.drills, 'answer'],
 ];
 
-export const TOPIC_LAYOUT: Layout<string> = [
+export const TOPIC_LAYOUT: FolderLayout<string> = [
   ['topic.json', 'public'],
   ['lesson.md', 'public'],
   ['questions.yaml', 'public'],
@@ -62,7 +65,7 @@ export const TOPIC_LAYOUT: Layout<string> = [
   ['README.md', 'withheld'],
 ];
 
-const PACK_LAYOUT: Layout = [
+const PACK_LAYOUT: FolderLayout = [
   ['pack.json', 'public'],
   ['glossary.yaml', 'public'],
   ['simulators.yaml', 'public'],
@@ -78,7 +81,7 @@ const PACK_LAYOUT: Layout = [
 ];
 
 /** Looks up a file by its path in the pack. */
-export function findAccess(path: string): Access {
+export function findAccess(path: string): FileAccess {
   return lookUp(path, PACK_LAYOUT) ?? 'withheld';
 }
 
@@ -87,7 +90,7 @@ export function isPartOfFormat(path: string): boolean {
   return lookUp(path, PACK_LAYOUT) !== undefined;
 }
 
-function lookUp(path: string, layout: Layout): Access | undefined {
+function lookUp(path: string, layout: FolderLayout): FileAccess | undefined {
   const entry = path.includes('/') ? path.slice(0, path.indexOf('/') + 1) : path;
   const row = layout.find(([name]) => (typeof name === 'string' ? name === entry : name.test(entry)));
   const content = row?.[1];
@@ -95,6 +98,6 @@ function lookUp(path: string, layout: Layout): Access | undefined {
 }
 
 /** Lists the names of the files and subfolders that belong in a folder. */
-export function listNames(layout: Layout<string>): string[] {
+export function listNames(layout: FolderLayout<string>): string[] {
   return layout.map(([name]) => name.replace(ANY_FOLDER, ''));
 }

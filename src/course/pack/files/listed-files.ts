@@ -1,7 +1,7 @@
 /** A pack whose files can be fetched one by one, but not listed, as on a web server. */
 import { messageOf } from '../../../shared/contract/messaging/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { FileTooLarge, type Entry, type PackFiles } from './files.ts';
+import { FileTooLarge, type FolderEntry, type PackFiles } from './files.ts';
 
 /**
  * The files of a pack whose paths are known ahead, and whose contents are fetched on demand.
@@ -16,7 +16,7 @@ export function listedFiles(
     root,
     async list(folder) {
       const start = folder === '' ? '' : `${folder}/`;
-      const kinds = new Map<string, Entry['kind']>();
+      const kinds = new Map<string, FolderEntry['kind']>();
       for (const path of paths.filter((each) => each.startsWith(start))) {
         const [name = '', ...deeper] = path.slice(start.length).split('/');
         kinds.set(name, deeper.length === 0 ? 'file' : 'folder');

@@ -3,7 +3,7 @@ import { open, readdir, realpath, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { isInside } from '../../../shared/os/same-file.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { FileTooLarge, type Entry, type PackFiles } from './files.ts';
+import { FileTooLarge, type FolderEntry, type PackFiles } from './files.ts';
 
 export function nodeFiles(root: string): PackFiles {
   const absolute = path.resolve(root);
@@ -30,7 +30,7 @@ export async function findPackFolders(folder: string): Promise<string[]> {
   return found.length > 0 ? found : [absolute];
 }
 
-async function list(root: string, folder: string): Promise<Entry[]> {
+async function list(root: string, folder: string): Promise<FolderEntry[]> {
   const absolute = await resolveInsidePack(root, folder);
   const entries = await readdir(absolute, { withFileTypes: true });
   return Promise.all(
@@ -73,7 +73,7 @@ async function resolveInsidePack(root: string, relative: string): Promise<string
   return real;
 }
 
-async function kindOfLink(root: string, relative: string): Promise<Entry['kind']> {
+async function kindOfLink(root: string, relative: string): Promise<FolderEntry['kind']> {
   try {
     return kindOf(await stat(await resolveInsidePack(root, relative)));
   } catch (error) {
@@ -81,7 +81,7 @@ async function kindOfLink(root: string, relative: string): Promise<Entry['kind']
   }
 }
 
-function kindOf(entry: { isFile(): boolean; isDirectory(): boolean }): Entry['kind'] {
+function kindOf(entry: { isFile(): boolean; isDirectory(): boolean }): FolderEntry['kind'] {
   return entry.isFile() ? 'file' : entry.isDirectory() ? 'folder' : 'other';
 }
 

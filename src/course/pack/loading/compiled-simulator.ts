@@ -1,6 +1,6 @@
 /** Joins a simulator's presets, and those of the simulators that share its card, into one script. */
 import type { Scene } from '../../../engine/scene/scene.ts';
-import type { Script } from '../../../simulation/playground/variants.ts';
+import type { PlayerScript } from '../../../simulation/playground/variants.ts';
 import { liveScript } from '../../../simulation/simulators/script.ts';
 import type { Pack, Simulator } from '../model.ts';
 import { familyOf, simulatorsOf } from '../simulators.ts';
@@ -10,7 +10,7 @@ export interface CompiledSimulator {
   /** The title of the simulator's card in the gallery. */
   readonly title: string;
   /** The simulator's own presets, and then those of the simulators that share its card. */
-  readonly script: Script;
+  readonly script: PlayerScript;
   /**
    * Maps an experiment's ID in the script to the simulator that owns it and to its ID there, under which progress is
    * stored.

@@ -1,6 +1,6 @@
 /** Checks that a lesson's links and images exist, and that nothing in it has to be removed. */
 import { BUILT_IN_ID, isBuiltIn } from '../built-in.ts';
-import { FILE_START, type Flaw } from '../documents/document.ts';
+import { FILE_START, type DocumentFlaw } from '../documents/document.ts';
 import { folderOf } from '../files/files.ts';
 import { isInterviewQuestion } from '../interview-questions.ts';
 import { parsePackLink, type PackLink } from '../markdown/links.ts';
@@ -46,7 +46,7 @@ export function flawOfLink(
   link: PackLink,
   topicId: string,
   topics: TopicsById,
-): Pick<Flaw, 'message' | 'remedy'> | undefined {
+): Pick<DocumentFlaw, 'message' | 'remedy'> | undefined {
   if (isBuiltIn(link.topicId ?? link.itemId ?? ''))
     return isInBuiltIn(loading, link)
       ? undefined

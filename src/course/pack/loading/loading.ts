@@ -3,7 +3,8 @@
  * far.
  */
 import type * as v from 'valibot';
-import { FILE_START, type DataDocument, type DataPath, type Flaw, type Position } from '../documents/document.ts';
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
+import { FILE_START, type DataDocument, type DataPath, type DocumentFlaw } from '../documents/document.ts';
 import { readText, type PackFiles } from '../files/files.ts';
 import type { Inventory } from '../files/inventory.ts';
 import type { DeepDiveTemplate, Pack, PackProblem, PackResult, PackSimulation } from '../model.ts';
@@ -55,12 +56,12 @@ export class Loading {
     return this.inventory.isComplete ? this.found.toSorted(byPlace) : this.found.slice(0, this.inventory.faults.length);
   }
 
-  report(file: string, { line, column }: Position, message: string, remedy: string): void {
+  report(file: string, { line, column }: TextPosition, message: string, remedy: string): void {
     this.found.push({ packRoot: this.files.root, file, line, column, message, remedy });
   }
 
   /** Reports something that is ignored, which may be what the author wants. */
-  warn(file: string, { line, column }: Position, message: string, remedy: string): void {
+  warn(file: string, { line, column }: TextPosition, message: string, remedy: string): void {
     this.found.push({ packRoot: this.files.root, file, line, column, message, remedy, isWarning: true });
   }
 
@@ -68,7 +69,7 @@ export class Loading {
     this.report(file.path, file.document.locate(path), message, remedy);
   }
 
-  reportFlaws(file: string, flaws: readonly Flaw[]): void {
+  reportFlaws(file: string, flaws: readonly DocumentFlaw[]): void {
     for (const flaw of flaws) this.report(file, flaw, flaw.message, flaw.remedy);
   }
 

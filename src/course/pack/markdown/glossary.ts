@@ -8,7 +8,7 @@ export interface ExplainedTerm {
   readonly topic: { readonly packId: string; readonly topicId: string; readonly title: string };
 }
 
-export type Piece = string | { readonly text: string; readonly term: ExplainedTerm };
+export type GlossedText = string | { readonly text: string; readonly term: ExplainedTerm };
 
 /** Acronyms count only in capitals: "CAS" isn't in "cases", nor "OR-Set" in "get or set". */
 const ACRONYMS = /\b\p{Lu}{2,}\b/gu;
@@ -49,9 +49,9 @@ export class Glossary {
   }
 
   /** Splits the text into pieces and marks each term that isn't in `seen` yet. Adds the marked terms to `seen`. */
-  explain(text: string, seen: Set<ExplainedTerm>): readonly Piece[] {
+  explain(text: string, seen: Set<ExplainedTerm>): readonly GlossedText[] {
     const words = wordsIn(text);
-    const pieces: Piece[] = [];
+    const pieces: GlossedText[] = [];
     let end = 0;
     for (let index = 0; index < words.length; index++) {
       const found = this.longestNameAt(words, index);

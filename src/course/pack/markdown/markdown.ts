@@ -7,9 +7,10 @@
  * The rules for links and images write nothing unless a token was approved, so anything overlooked here is dropped.
  */
 import MarkdownIt, { type MarkdownIt as Parser, type Token } from 'markdown-it';
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
 import type { LessonLink } from '../../../shared/contract/course/lesson.ts';
 import { diagramAlternative } from './diagrams.ts';
-import { FILE_START, type Flaw, type Position } from '../documents/document.ts';
+import { FILE_START, type DocumentFlaw } from '../documents/document.ts';
 import { IMAGE_NAME, resolveInPack } from '../files/files.ts';
 import type { ExplainedTerm, Glossary } from './glossary.ts';
 import { lessonLink, parsePackLink, type PackLink } from './links.ts';
@@ -41,11 +42,11 @@ export interface Rendered {
   /** The scenarios, in the order of the numbers in `data-scenario`. */
   readonly scenarios: readonly Embedded[];
   /** The links into the pack, with their positions. */
-  readonly links: readonly (Position & { readonly link: PackLink })[];
+  readonly links: readonly (TextPosition & { readonly link: PackLink })[];
   /** The images by path in the pack. */
-  readonly images: readonly (Position & { readonly path: string })[];
+  readonly images: readonly (TextPosition & { readonly path: string })[];
   /** Content that was removed from the HTML, and text that is missing for screen readers. */
-  readonly flaws: readonly Flaw[];
+  readonly flaws: readonly DocumentFlaw[];
 }
 
 /** How to render an approved token. */
@@ -119,14 +120,14 @@ export function renderSection(source: string, heading: string): string {
 }
 
 /** The part of a lesson up to the next heading. The first part has no heading and no id. */
-export interface Section {
+export interface MarkdownSection {
   readonly id: string | null;
   readonly heading: string;
   /** The section's text, without code, diagrams and markup. */
   readonly text: string;
 }
 
-export function parseMarkdownSections(source: string): readonly Section[] {
+export function parseMarkdownSections(source: string): readonly MarkdownSection[] {
   return new Rendering(source, null).sections();
 }
 
@@ -148,9 +149,9 @@ class Rendering {
   private readonly numbers = new Map<string, number>();
   private readonly diagrams: Rendered['diagrams'][number][] = [];
   private readonly scenarios: Embedded[] = [];
-  private readonly links: (Position & { link: PackLink })[] = [];
-  private readonly images: (Position & { path: string })[] = [];
-  private readonly flaws: Flaw[] = [];
+  private readonly links: (TextPosition & { link: PackLink })[] = [];
+  private readonly images: (TextPosition & { path: string })[] = [];
+  private readonly flaws: DocumentFlaw[] = [];
   /** The terms that this section has explained already. */
   private readonly explained = new Set<ExplainedTerm>();
   /** The terms that the Tab key stops at already. */
@@ -183,7 +184,7 @@ class Rendering {
     };
   }
 
-  sections(): readonly Section[] {
+  sections(): readonly MarkdownSection[] {
     this.nameHeadings();
     const sections: { id: string | null; heading: string; text: string }[] = [{ id: null, heading: '', text: '' }];
     for (const [index, token] of this.tokens.entries()) {
@@ -353,7 +354,7 @@ class Rendering {
     return false;
   }
 
-  private clearFragment(token: Token, href: string, at: Position): boolean {
+  private clearFragment(token: Token, href: string, at: TextPosition): boolean {
     const id = headingId(decode(href.slice(1)));
     if (this.headings.has(id)) return clear(token, { href: `#${id}` });
     this.flaws.push({
@@ -401,7 +402,7 @@ class Rendering {
    * The first position of a text in a range of lines. The parser only knows the lines of a block, not the columns of
    * its parts.
    */
-  private find([start, end]: readonly [number, number], text: string): Position {
+  private find([start, end]: readonly [number, number], text: string): TextPosition {
     for (let line = start; line < end; line++) {
       const column = text === '' ? -1 : (this.lines[line] ?? '').indexOf(text);
       if (column >= 0) return { line: line + 1, column: column + 1 };

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { AREAS, FAILURES, ROLES } from '../../../shared/contract/design/conditions.ts';
 import { REVIEW_AREAS } from '../../../shared/contract/interview/scorecard.ts';
 import { NOTE_STAGES } from '../../../shared/contract/interview/stages.ts';
-import { SUBJECTS, type Subject } from '../../interview/stages/subjects.ts';
+import { SUBJECTS, type StageSubject } from '../../interview/stages/subjects.ts';
 import { FlowTask } from './flow.ts';
 import { list, markdown, slug, text, wholeNumber } from './parts.ts';
 
@@ -229,7 +229,7 @@ const Fact = v.strictObject({
   question: text('The clarifying question that it answers.', 200),
   answer: text('What the interviewer says. It names its subject, because the candidate may have meant another.', 500),
   about: v.optional(
-    list(v.picklist(Object.keys(SUBJECTS) as Subject[]), 'Common subjects whose usual words find it.', 0, 3),
+    list(v.picklist(Object.keys(SUBJECTS) as StageSubject[]), 'Common subjects whose usual words find it.', 0, 3),
     [],
   ),
   words: v.optional(list(text('A word or phrase.', 60), 'Other words that a question about it may have.', 0, 40), []),

@@ -11,7 +11,7 @@ import type { DistributedSystemsTopic, GlossaryTerm, Pack, Question } from '../m
 import type { Passage } from './ranking.ts';
 
 /** A part of the course that can be found, with the data to open it. */
-export interface Entry {
+export interface SearchEntry {
   readonly kind: 'lesson' | 'simulation' | 'exercise' | 'flow-question' | 'design-drill' | 'question' | 'term';
   readonly packId: string;
   readonly topicId: string;
@@ -48,7 +48,7 @@ const DESIGN_DRILL_TAGS = ['drill', 'design drill'];
 const FLOW_QUESTION_TAGS = ['find the race', 'race', 'race condition', 'drill', 'flow drill'];
 
 /** Everything in a pack except the solutions of its quizzes and exercises. */
-export async function loadSearchEntries(pack: Pack, files: PackFiles): Promise<readonly Entry[]> {
+export async function loadSearchEntries(pack: Pack, files: PackFiles): Promise<readonly SearchEntry[]> {
   const { modules, glossary } = pack;
   const topics = modules.flatMap((module) => module.topics);
   const synonyms = glossary.flatMap(({ term, also }) => (also.length > 0 ? [[term, ...also].map(phraseOf)] : []));
@@ -60,19 +60,22 @@ export async function loadSearchEntries(pack: Pack, files: PackFiles): Promise<r
   ];
 }
 
-function entryOfDesignDrill(drill: DesignDrill): Entry {
+function entryOfDesignDrill(drill: DesignDrill): SearchEntry {
   const { packId, topicId, drillId, problem, scenario } = drill;
   const title = `${problem}: ${drill.title}`;
   const words = { title, tags: DESIGN_DRILL_TAGS, text: drill.situation, topic: scenario };
   return { kind: 'design-drill', packId, topicId, itemId: drillId, designDrill: refOf(drill), ...words };
 }
 
-function withSymptoms({ symptoms }: DistributedSystemsTopic): (entry: Entry, index: number) => Entry {
+function withSymptoms({ symptoms }: DistributedSystemsTopic): (entry: SearchEntry, index: number) => SearchEntry {
   return (entry, index) => (index === 0 && symptoms ? { ...entry, symptoms } : entry);
 }
 
 /** Leads to the section about the term in its topic's lesson, or else to the first one that mentions it. */
-function entryOfTerm({ term, also, meaning, topic }: GlossaryTerm, entries: readonly Entry[]): readonly Entry[] {
+function entryOfTerm(
+  { term, also, meaning, topic }: GlossaryTerm,
+  entries: readonly SearchEntry[],
+): readonly SearchEntry[] {
   const lesson = entries.filter(({ kind, topicId }) => kind === 'lesson' && topicId === topic);
   const sections = lesson.filter(({ itemId }) => itemId !== null);
   const speaksOf = (words: string): boolean => words.toLowerCase().includes(term.toLowerCase());
@@ -85,7 +88,7 @@ async function entriesOfTopic(
   topic: DistributedSystemsTopic,
   files: PackFiles,
   synonyms: Synonyms,
-): Promise<readonly Entry[]> {
+): Promise<readonly SearchEntry[]> {
   const { packId, topicId, title, summary, objectives, examples, exercises, questions } = topic;
   const place = { packId, topicId, topic: title };
   // If the lesson has been removed, it will be missing the next time the course is loaded.
@@ -141,7 +144,7 @@ async function entriesOfTopic(
  * A quiz item has no title, and is shown by its first words. A question can also be found by its id, which says what it is
  * about.
  */
-function wordsOf(question: Question): Pick<Entry, 'title' | 'keywords' | 'text' | 'hidden'> {
+function wordsOf(question: Question): Pick<SearchEntry, 'title' | 'keywords' | 'text' | 'hidden'> {
   const options =
     question.kind === 'choice' ? question.options : question.kind === 'what-happens-next' ? question.outcomes : [];
   const text = parseMarkdownSections(question.prompt)
@@ -161,7 +164,7 @@ function interviewWords(
   question: Question,
   topic: string,
   synonyms: Synonyms,
-): Pick<Entry, 'hidden' | 'followUps' | 'isAskedInInterviews'> {
+): Pick<SearchEntry, 'hidden' | 'followUps' | 'isAskedInInterviews'> {
   const followUps = followUpsOf(question);
   const names = [question.questionId.replaceAll('-', ' '), ...aliasesOf(question)].join('. ');
   const title = ('title' in question && question.title) || '';
@@ -199,7 +202,7 @@ function findOtherNames(text: string, synonyms: Synonyms): string {
     .join('');
 }
 
-function flowQuestionWords(question: FlowQuestion): Pick<Entry, 'kind' | 'title' | 'keywords' | 'tags'> {
+function flowQuestionWords(question: FlowQuestion): Pick<SearchEntry, 'kind' | 'title' | 'keywords' | 'tags'> {
   const title = flowQuestionTitle(question);
   return { kind: 'flow-question', title, keywords: title, tags: FLOW_QUESTION_TAGS };
 }

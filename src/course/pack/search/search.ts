@@ -2,12 +2,12 @@
 import MiniSearch from 'minisearch';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { memoized } from '../../../shared/util/memoized.ts';
-import { shortened, type Entry } from './entries.ts';
+import { shortened, type SearchEntry } from './entries.ts';
 import { PassageIndex, type Match, type Passage } from './ranking.ts';
 import { meaningsIn, splitWords, termsIn } from './words.ts';
 
 export interface Hit {
-  readonly entry: Entry;
+  readonly entry: SearchEntry;
   /**
    * Part of the entry's text, starting at the sentence with most of the query's words; for a term, all of it; for a
    * topic that was found by a symptom, the symptom; for a follow-up, its question.
@@ -29,15 +29,15 @@ const LONGEST_EXCERPT = 200;
 /** How well a topic as a whole fits a query. */
 interface TopicMatch {
   /** The entry that stands for the topic, which has its symptoms. */
-  readonly item: Entry;
+  readonly item: SearchEntry;
   readonly score: number;
   /** The symptom that has most of the words, if the symptoms together have enough of them. */
   readonly symptom: string | undefined;
 }
 
 export class SearchIndex {
-  readonly passages: PassageIndex<Entry>;
-  private readonly entries: readonly Entry[];
+  readonly passages: PassageIndex<SearchEntry>;
+  private readonly entries: readonly SearchEntry[];
   /** People describe a problem in their own words, so the words may come from several symptoms, or from other texts. */
   private readonly topics = new MiniSearch<TopicTexts & { readonly id: number }>({
     fields: ['symptoms', 'lesson', 'others'],
@@ -47,12 +47,12 @@ export class SearchIndex {
     searchOptions: { boost: { symptoms: 2 }, bm25: { k: 10, b: 0.7, d: 0 } },
   });
 
-  private constructor(entries: readonly Entry[], passages: PassageIndex<Entry>) {
+  private constructor(entries: readonly SearchEntry[], passages: PassageIndex<SearchEntry>) {
     this.entries = entries;
     this.passages = passages;
   }
 
-  static async of(entries: readonly Entry[]): Promise<SearchIndex> {
+  static async of(entries: readonly SearchEntry[]): Promise<SearchIndex> {
     const search = new SearchIndex(entries, await PassageIndex.of(entries, passagesOf));
     await search.topics.addAllAsync(
       [...groupBy(entries, topicKey).values()].map((own) => {
@@ -101,11 +101,12 @@ export class SearchIndex {
   }
 
   /** The entries that have the subject in their title, or in the title or a term of their topic. */
-  private about(subject: string, among: readonly Entry[]): readonly Entry[] {
+  private about(subject: string, among: readonly SearchEntry[]): readonly SearchEntry[] {
     const named = this.passages.search(subject, boostOf).filter(({ isNamed }) => isNamed);
     return named.flatMap(({ item: entry }) => {
       const namesTopic = entry.kind === 'term' || entry.itemId === null;
-      const isInTopic = ({ packId, topicId }: Entry): boolean => packId === entry.packId && topicId === entry.topicId;
+      const isInTopic = ({ packId, topicId }: SearchEntry): boolean =>
+        packId === entry.packId && topicId === entry.topicId;
       return among.filter((each) => (namesTopic ? isInTopic(each) : each === entry));
     });
   }
@@ -130,12 +131,12 @@ export class SearchIndex {
  * Sorts entries by the sum of their text's score and their topic's, each as a share of the best. The text finds the
  * answer to a question, and the topic finds the subject of a problem that somebody describes in their own words.
  */
-function rank(matches: readonly Match<Entry>[], topics: readonly TopicMatch[]): Entry[] {
+function rank(matches: readonly Match<SearchEntry>[], topics: readonly TopicMatch[]): SearchEntry[] {
   const ofText = sharesOfBest(
     matches.map(({ item, score }) => [item, item.isAskedInInterviews ? QUESTION_WEIGHT * score : score]),
   );
   const ofTopic = sharesOfBest(topics.map(({ item, score }) => [topicKey(item), score]));
-  const scoreOf = (entry: Entry): number => (ofText.get(entry) ?? 0) + (ofTopic.get(topicKey(entry)) ?? 0);
+  const scoreOf = (entry: SearchEntry): number => (ofText.get(entry) ?? 0) + (ofTopic.get(topicKey(entry)) ?? 0);
   const found = [...matches, ...topics.filter(({ symptom }) => symptom !== undefined)];
   return found.map(({ item }) => item).sort((one, other) => scoreOf(other) - scoreOf(one));
 }
@@ -145,23 +146,23 @@ function sharesOfBest<Key>(scores: readonly (readonly [Key, number])[]): Map<Key
   return new Map(scores.map(([key, score]) => [key, score / best]));
 }
 
-function topicKey({ packId, topicId }: Entry): string {
+function topicKey({ packId, topicId }: SearchEntry): string {
   return `${packId}/${topicId}`;
 }
 
-const meaningsOfSymptoms = memoized(({ symptoms = [] }: Entry): string[][] => symptoms.map(meaningsIn));
+const meaningsOfSymptoms = memoized(({ symptoms = [] }: SearchEntry): string[][] => symptoms.map(meaningsIn));
 
-function passagesOf({ title, keywords = title, text, hidden = [], symptoms = [] }: Entry): Passage[] {
+function passagesOf({ title, keywords = title, text, hidden = [], symptoms = [] }: SearchEntry): Passage[] {
   const texts = [text, ...symptoms].map((each): Passage => ({ kind: 'text', text: each }));
   return [{ kind: 'title', text: keywords }, ...texts, ...hidden];
 }
 
 /** A lesson's beginning stands for its whole topic. */
-function boostOf({ itemId }: Entry): number {
+function boostOf({ itemId }: SearchEntry): number {
   return itemId === null ? 1.5 : 1;
 }
 
-function hitOf({ item: entry, followUp }: Match<Entry>, terms: readonly string[]): Hit {
+function hitOf({ item: entry, followUp }: Match<SearchEntry>, terms: readonly string[]): Hit {
   if (followUp !== undefined) return { entry, followUp, excerpt: entry.followUps![followUp]! };
   return { entry, excerpt: entry.kind === 'term' ? entry.text : chooseExcerpt(entry.text, terms) };
 }
@@ -177,7 +178,7 @@ interface TopicTexts {
   readonly others: string;
 }
 
-function textsOfTopic(own: readonly Entry[]): TopicTexts {
+function textsOfTopic(own: readonly SearchEntry[]): TopicTexts {
   const symptoms = own.flatMap((entry) => entry.symptoms ?? []);
   const textOf = (isLesson: boolean): string =>
     own

@@ -1,6 +1,6 @@
 /** The words on an arrow. */
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { Link } from '../reading/flowchart.ts';
+import type { FlowchartLink } from '../reading/flowchart.ts';
 import { writtenLabel } from '../reading/labels.ts';
 import { parseFlowchart } from '../reading/parser.ts';
 import { removeFromChart } from '../editing/removing.ts';
@@ -27,7 +27,7 @@ export function withArrowLabel(text: string, from: string, to: string, label: st
   return withStatements(rest, [`${from} ${writtenLink(link, label)} ${to}`]);
 }
 
-export function writtenLink({ stroke, heads }: Link, label: string): string {
+export function writtenLink({ stroke, heads }: FlowchartLink, label: string): string {
   if (stroke === 'invisible') return '~~~';
   return LINES[stroke][heads] + (label.trim() === '' ? '' : `|${writtenLabel(label)}|`);
 }

@@ -1,9 +1,10 @@
 /** The frames of the whiteboard are Mermaid's subgraphs. These edits add them, and move boxes in and out. */
+import type { TextSpan } from '../../../shared/util/text-positions.ts';
 import { wordsOf } from '../../../shared/util/words.ts';
 import type { FrameRole } from '../../../shared/contract/design/board.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { parseComments } from '../reading/comments.ts';
-import { subgraphsAround, type Chain, type Flowchart, type Span, type Subgraph } from '../reading/flowchart.ts';
+import { subgraphsAround, type Chain, type Flowchart, type Subgraph } from '../reading/flowchart.ts';
 import { writtenLabel } from '../reading/labels.ts';
 import { parseFlowchart } from '../reading/parser.ts';
 import { roleOf } from '../reading/subgraphs.ts';
@@ -163,17 +164,17 @@ function frameOf({ subgraphs }: Flowchart, id: string): Subgraph {
 }
 
 /** Finds a subgraph's header. `name` is the subgraph's id as it is written. */
-function parseHeader(text: string, { start }: Subgraph): Span & { readonly name: string } {
+function parseHeader(text: string, { start }: Subgraph): TextSpan & { readonly name: string } {
   HEADER.lastIndex = start;
   const [header, name] = HEADER.exec(text)!;
   return { start, end: start + header.trimEnd().length, name: name!.trim() };
 }
 
-const endOf = ({ end }: Subgraph): Span => ({ start: end - 'end'.length, end });
+const endOf = ({ end }: Subgraph): TextSpan => ({ start: end - 'end'.length, end });
 
-const contains = (outer: Span, inner: Span): boolean => outer.start <= inner.start && inner.end <= outer.end;
+const contains = (outer: TextSpan, inner: TextSpan): boolean => outer.start <= inner.start && inner.end <= outer.end;
 
 /** Finds the innermost subgraph around a span. Inner subgraphs end first, so they come first. */
-function innermostAround({ subgraphs }: Flowchart, span: Span): Subgraph | undefined {
+function innermostAround({ subgraphs }: Flowchart, span: TextSpan): Subgraph | undefined {
   return [...subgraphs.values()].find((frame) => contains(frame, span));
 }

@@ -1,11 +1,12 @@
 /** Notes on the whiteboard: `%% note 1 "Reads are 100 times the writes"`. As comments, they never change a reading. */
+import type { TextSpan } from '../../../shared/util/text-positions.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { Flowchart, Span } from '../reading/flowchart.ts';
+import type { Flowchart } from '../reading/flowchart.ts';
 import { parseFlowchart } from '../reading/parser.ts';
 import { applyTextEdits, lineAfter, removal } from '../editing/text-edits.ts';
 
-export interface Note extends Span {
+export interface Note extends TextSpan {
   /** The note's id, such as `note 1`. No box has an id with a space. */
   readonly id: string;
   readonly text: string;

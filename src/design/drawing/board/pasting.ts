@@ -8,7 +8,7 @@ import { parseFlowchart } from '../reading/parser.ts';
 import { applyTextEdits, withLines } from '../editing/text-edits.ts';
 import { writtenLink } from './arrow-labels.ts';
 import { freeNoteId, noteComment, notesIn } from './notes.ts';
-import { parsePlaces, withMorePlaces, type Draft } from './places.ts';
+import { parsePlaces, withMorePlaces, type BoardDraft } from './places.ts';
 import { freeId, statementEdits } from './statements.ts';
 
 export interface Pasted {
@@ -24,7 +24,7 @@ export interface Pasted {
  * Pastes a flowchart into a draft. The copies get ids of their own, and keep their settings and the arrows between
  * them.
  */
-export function withPasted(draft: Draft, { text: source, only, at }: Pasted): Draft {
+export function withPasted(draft: BoardDraft, { text: source, only, at }: Pasted): BoardDraft {
   const { text, lineBreak } = draft;
   const [target, chart] = [parseFlowchart(text), parseFlowchart(source)];
   const isTaken = (id: string): boolean => only?.includes(id) ?? true;

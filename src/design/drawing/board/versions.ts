@@ -10,7 +10,7 @@
  */
 import { UserError } from '../../../shared/util/user-error.ts';
 
-export interface Version {
+export interface DrawingVersion {
   /** The version's title, on one line, without quotation marks. */
   readonly title: string;
   /** The Mermaid text of the version's flowchart. */
@@ -20,7 +20,7 @@ export interface Version {
 const VERSION_LINE = /^[ \t]*%% version (\d+) (?:"(.*)"|\| (.*))[ \t]*(?:\r?\n|\r|$)/gm;
 
 /** The versions that a drawing's comments store; none if it has only one. */
-export function versionsIn(text: string): readonly (Version & { readonly isShown: boolean })[] {
+export function versionsIn(text: string): readonly (DrawingVersion & { readonly isShown: boolean })[] {
   const comments = [...text.matchAll(VERSION_LINE)].map(([, number, title, line]) => ({ number, title, line }));
   return comments.flatMap(({ number, title }) => {
     if (title === undefined) return [];
@@ -37,7 +37,7 @@ export const withoutVersions = (text: string): string => text.replace(VERSION_LI
  * The text of a drawing that shows one version, and keeps the others in comments.
  * @param shown from 0
  */
-export function writeVersions(versions: readonly Version[], shown: number): string {
+export function writeVersions(versions: readonly DrawingVersion[], shown: number): string {
   const comments = versions.flatMap(({ title, text }, index) => {
     const lines = index === shown ? [] : text.trimEnd().split(/\r?\n/);
     return [`"${title}"`, ...lines.map((line) => `| ${line}`)].map((rest) => `  %% version ${index + 1} ${rest}\n`);

@@ -4,7 +4,7 @@ import type { ArrowView, DesignState, DrawingView, NumberView } from '../../../s
 import { alternativesTo } from '../reading/doubts.ts';
 import { phrasesIn } from '../reading/label-phrases.ts';
 import { readDesign } from '../reading/read-design.ts';
-import type { ArrowReading, NumberReading, Problem, Reading } from '../reading/reading.ts';
+import type { ArrowReading, NumberReading, DrawingProblem, Reading } from '../reading/reading.ts';
 import { specialTitle } from '../reading/specialties.ts';
 import { formatPhrase, formatValue } from '../reading/values.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
@@ -42,7 +42,7 @@ export function viewForChallenges(text: string): DrawingView {
  * @param firstLine the line of the file on which the drawing begins
  */
 export function viewOfReading(reading: Reading, firstLine: number): ReadingView {
-  const inFile = ({ line, message }: Problem): string => `Line ${firstLine + line + 1}: ${message}`;
+  const inFile = ({ line, message }: DrawingProblem): string => `Line ${firstLine + line + 1}: ${message}`;
   const boxes = reading.boxes.map((box) => {
     const { id, label, kind = null, why, isGuess, isAssumed, product, numbers, shardKey = null } = box;
     const title = specialTitle(kind ?? undefined, label);

@@ -3,18 +3,18 @@ import type { Kind } from '../../run/kinds.ts';
 import { CALL_SETTINGS, type SettingName } from '../../run/settings.ts';
 import { kindNamed, LEFT_OUT, type Comment } from '../reading/comments.ts';
 import { countedBy, TIMES } from '../reading/label-phrases.ts';
-import type { Source } from '../reading/source.ts';
+import type { DrawingSource } from '../reading/source.ts';
 import { idiomIn, settingsUsedBy } from '../reading/statements.ts';
 import { formatPhrase, parsePhrase, type Value } from '../reading/values.ts';
 import { itemsReplaced, type TextEdit } from './text-edits.ts';
 
-export interface Ends {
+export interface ArrowEnds {
   readonly from: string;
   readonly to: string;
 }
 
 /** The id of a box, or the ends of an arrow. */
-export type Target = string | Ends;
+export type CommentTarget = string | ArrowEnds;
 
 /** A phrase that takes the place of the outdated items of a comment, or else follows them. */
 export interface Replacement {
@@ -28,7 +28,7 @@ export interface CommentEdits {
   readonly lines: readonly string[];
 }
 
-export function isAbout(comment: Comment, target: Target): boolean {
+export function isAbout(comment: Comment, target: CommentTarget): boolean {
   if (typeof target === 'string') return comment.about === 'box' && comment.id === target;
   return comment.about === 'arrow' && comment.from === target.from && comment.to === target.to;
 }
@@ -38,8 +38,8 @@ export function isAbout(comment: Comment, target: Target): boolean {
  * @param names the names of one box or arrow. A new comment gets the first
  */
 export function commentEdits(
-  { text, comments }: Source,
-  names: readonly [Target, ...Target[]],
+  { text, comments }: DrawingSource,
+  names: readonly [CommentTarget, ...CommentTarget[]],
   replacements: readonly Replacement[],
 ): CommentEdits {
   const own = comments.filter((comment) => names.some((name) => isAbout(comment, name)));
@@ -83,7 +83,7 @@ interface Setting {
 
 /** A count goes into a label that says "x8", so that the two don't contradict each other. The rest goes into comments. */
 export function settingEdits(
-  source: Source,
+  source: DrawingSource,
   id: string,
   kind: Kind | undefined,
   settings: readonly Setting[],
@@ -110,7 +110,12 @@ export function settingReplacement(kind: Kind | undefined, name: SettingName, va
 }
 
 /** The edit that changes the count in a box's label, or undefined if the label has no count. */
-function countEdit({ text, chart }: Source, id: string, kind: Kind, count: Value | undefined): TextEdit | undefined {
+function countEdit(
+  { text, chart }: DrawingSource,
+  id: string,
+  kind: Kind,
+  count: Value | undefined,
+): TextEdit | undefined {
   const label = chart.nodes.get(id)!.mentions.findLast((mention) => mention.label)?.label;
   const times = label && TIMES.exec(text.slice(label.start, label.end));
   if (!times) return undefined;

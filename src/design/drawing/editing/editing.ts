@@ -14,9 +14,9 @@ import {
   kindReplacement,
   settingEdits,
   settingReplacement,
-  type Ends,
+  type ArrowEnds,
   type Replacement,
-  type Target,
+  type CommentTarget,
 } from './comment-edits.ts';
 import { parseComments } from '../reading/comments.ts';
 import type { Flowchart, FlowNode } from '../reading/flowchart.ts';
@@ -26,7 +26,7 @@ import { unwrapName } from '../reading/line-breaks.ts';
 import { parseFlowchart } from '../reading/parser.ts';
 import { interpret, readDesign } from '../reading/read-design.ts';
 import type { BoxReading, Reading } from '../reading/reading.ts';
-import { chartWithBox, parseSource, type Source } from '../reading/source.ts';
+import { chartWithBox, parseSource, type DrawingSource } from '../reading/source.ts';
 import { idiomIn } from '../reading/statements.ts';
 import { outOfRange, type Value } from '../reading/values.ts';
 import { removeFromChart } from './removing.ts';
@@ -45,7 +45,7 @@ export function withKind(text: string, id: string, kind: Kind | undefined): stri
 }
 
 /** Changes a setting in the text of a design. Without a value, we assume the setting again. */
-export function withSetting(text: string, target: Target, name: SettingName, value: Value | undefined): string {
+export function withSetting(text: string, target: CommentTarget, name: SettingName, value: Value | undefined): string {
   const mistake = value === undefined ? undefined : outOfRange(name, value);
   if (mistake) throw new UserError(mistake);
   const source = parseSource(text);
@@ -111,12 +111,12 @@ export function withBox(
   const id = freeId(stem, [...chart.nodes.keys(), ...chart.subgraphs.keys()]);
   const written = writtenLabel(validateLabel(label));
   const arrow = from === undefined ? '' : `${nodeOf(chart, from).id} --> `;
-  const grownWith = (shape: keyof typeof BRACKETS): Source => {
+  const grownWith = (shape: keyof typeof BRACKETS): DrawingSource => {
     const node = { id, shape, label: unwrapName(plainText(written)) };
     const grown = chartWithBox(source, node, from === undefined ? [] : [{ from, to: id }]);
     return { ...source, chart: grown, comments: parseComments(drawing, grown) };
   };
-  const readIn = (grown: Source): BoxReading | undefined => boxOf(interpret(grown).reading, id);
+  const readIn = (grown: DrawingSource): BoxReading | undefined => boxOf(interpret(grown).reading, id);
   // A shape is a clue too, so a guess gets none.
   const evident = kind ?? sureKindOf(readIn(grownWith('other')));
   const shape = (evident && SHAPES[evident]) ?? 'other';
@@ -214,14 +214,14 @@ function boxOf({ boxes }: Reading, id: string): BoxReading | undefined {
 }
 
 /** An arrow that was turned around can be named as it is drawn, or as it is read. */
-function namesOfArrow({ arrows }: Reading, ends: Ends): readonly Ends[] {
+function namesOfArrow({ arrows }: Reading, ends: ArrowEnds): readonly ArrowEnds[] {
   const names = arrows.map((drawn) => (drawn.arrow ? [drawn, drawn.arrow] : []));
   return names.find((both) => both.some(({ from, to }) => from === ends.from && to === ends.to)) ?? [];
 }
 
 function withItems(
-  source: Source,
-  names: readonly [Target, ...Target[]],
+  source: DrawingSource,
+  names: readonly [CommentTarget, ...CommentTarget[]],
   replacements: readonly Replacement[],
   otherEdits: readonly TextEdit[] = [],
 ): string {

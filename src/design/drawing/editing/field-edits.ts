@@ -1,16 +1,16 @@
 /** A label and a field can state the same setting. These edits change both, so that the two never disagree. */
 import type { SettingName } from '../../run/settings.ts';
 import { withArrowLabel } from '../board/arrow-labels.ts';
-import { phrasesIn, type Found } from '../reading/label-phrases.ts';
+import { phrasesIn, type FoundPhrase } from '../reading/label-phrases.ts';
 import { parseFlowchart } from '../reading/parser.ts';
 import { readDesign } from '../reading/read-design.ts';
 import type { NumberReading } from '../reading/reading.ts';
-import { namesIn, type Subject } from '../reading/statements.ts';
+import { namesIn, type PhraseSubject } from '../reading/statements.ts';
 import { formatPhrase, outOfRange, type Value } from '../reading/values.ts';
-import type { Target } from './comment-edits.ts';
+import type { CommentTarget } from './comment-edits.ts';
 import { withLabel, withSetting } from './editing.ts';
 
-export function findNumber(text: string, target: Target, name: SettingName): NumberReading | undefined {
+export function findNumber(text: string, target: CommentTarget, name: SettingName): NumberReading | undefined {
   const { boxes, arrows } = readDesign(text);
   const owner =
     typeof target === 'string'
@@ -20,7 +20,12 @@ export function findNumber(text: string, target: Target, name: SettingName): Num
 }
 
 /** Changes a setting in the part of the label that states it, or else in a comment. */
-export function withFieldValue(text: string, target: Target, name: SettingName, value: Value | undefined): string {
+export function withFieldValue(
+  text: string,
+  target: CommentTarget,
+  name: SettingName,
+  value: Value | undefined,
+): string {
   const commented = withSetting(text, target, name, value);
   const parts = readLabel(text, target).split(', ');
   const index = parts.findIndex((part, at) => {
@@ -38,7 +43,7 @@ export function withFieldValue(text: string, target: Target, name: SettingName, 
 }
 
 /** Changes a label. A comment would override a value that the label newly states, so that comment takes the value too. */
-export function withStatingLabel(text: string, target: Target, label: string): string {
+export function withStatingLabel(text: string, target: CommentTarget, label: string): string {
   const relabeled = relabel(text, target, label);
   const statedIn = (words: string): [SettingName, Value][] =>
     findPhrases(relabeled, target, words).flatMap(
@@ -53,20 +58,20 @@ export function withStatingLabel(text: string, target: Target, label: string): s
 }
 
 /** The label of a box, or of an arrow as it is drawn. It is empty if the drawing has neither. */
-export function readLabel(text: string, target: Target): string {
+export function readLabel(text: string, target: CommentTarget): string {
   const { nodes, edges } = parseFlowchart(text);
   if (typeof target === 'string') return nodes.get(target)?.label ?? '';
   return edges.find(({ from, to }) => from === target.from && to === target.to)?.link.label ?? '';
 }
 
-export function relabel(text: string, target: Target, label: string): string {
+export function relabel(text: string, target: CommentTarget, label: string): string {
   return typeof target === 'string'
     ? withLabel(text, target, label)
     : withArrowLabel(text, target.from, target.to, label);
 }
 
-function findPhrases(text: string, target: Target, words: string): readonly Found<unknown>[] {
-  const subject: Subject | undefined =
+function findPhrases(text: string, target: CommentTarget, words: string): readonly FoundPhrase<unknown>[] {
+  const subject: PhraseSubject | undefined =
     typeof target === 'string' ? readDesign(text).boxes.find(({ id }) => id === target)?.kind : 'arrow';
   return subject ? phrasesIn(words, [{ subject }]).found : [];
 }

@@ -1,6 +1,6 @@
 /** Removes a box or arrows from a flowchart's text, with the styles and comments that refer to them. */
 import { parseComments, createResolver, stopsOf } from '../reading/comments.ts';
-import type { Chain, Directive, Edge, Flowchart, Link, Mention } from '../reading/flowchart.ts';
+import type { Chain, Directive, Edge, Flowchart, FlowchartLink, BoxMention } from '../reading/flowchart.ts';
 import { applyTextEdits, breakAt, itemsReplaced, removal, type TextEdit } from './text-edits.ts';
 
 export interface Removed {
@@ -24,7 +24,7 @@ type Ids = ReadonlySet<string | undefined>;
 
 /** Splits a statement such as `a --> b & c --> d` into those that draw what is left of it. */
 function chainEdits(text: string, chain: Chain, kept: readonly Edge[], gone: Ids): readonly TextEdit[] {
-  const isKept = (from: Mention, link: Link, to: Mention): boolean =>
+  const isKept = (from: BoxMention, link: FlowchartLink, to: BoxMention): boolean =>
     kept.some((edge) => edge.link === link && edge.from === from.id && edge.to === to.id);
   const groups = chain.groups.map((group) => group.filter(({ id }) => !gone.has(id)));
   const isWhole = chain.links.map((link, at) =>
@@ -34,7 +34,7 @@ function chainEdits(text: string, chain: Chain, kept: readonly Edge[], gone: Ids
 
   // A mention is written out once, with its shape and label.
   const unwritten = new Set(groups.flat());
-  const write = (mentions: readonly Mention[]): string =>
+  const write = (mentions: readonly BoxMention[]): string =>
     mentions.map((each) => (unwritten.delete(each) ? text.slice(each.start, each.end) : each.id)).join(' & ');
   const statements: string[] = [];
   let continues = false;
@@ -49,10 +49,10 @@ function chainEdits(text: string, chain: Chain, kept: readonly Edge[], gone: Ids
     }
     continues = goesOn;
   }
-  const isDrawnElsewhere = ({ id, start, end }: Mention): boolean =>
+  const isDrawnElsewhere = ({ id, start, end }: BoxMention): boolean =>
     end - start === id.length && chain.subgraph === undefined && kept.some(({ from, to }) => from === id || to === id);
   const alone = [...unwritten].filter((mention) => !isDrawnElsewhere(mention));
-  const isFirst = (mention: Mention): boolean => groups[0]!.includes(mention);
+  const isFirst = (mention: BoxMention): boolean => groups[0]!.includes(mention);
   const lines = [
     ...alone.filter(isFirst).map((mention) => write([mention])),
     ...statements,

@@ -1,8 +1,9 @@
 /** Replaces parts of a flowchart's text, and keeps its indentation and line endings. */
+import type { TextSpan } from '../../../shared/util/text-positions.ts';
 import type { Comment } from '../reading/comments.ts';
-import type { Flowchart, Span } from '../reading/flowchart.ts';
+import type { Flowchart } from '../reading/flowchart.ts';
 
-export interface TextEdit extends Span {
+export interface TextEdit extends TextSpan {
   readonly text: string;
 }
 
@@ -45,7 +46,7 @@ export function withLines(text: string, lines: readonly string[], lineBreak: str
 }
 
 /** Removes a statement or a comment, with its line if nothing else is on it. */
-export function removal(text: string, { start, end }: Span): TextEdit {
+export function removal(text: string, { start, end }: TextSpan): TextEdit {
   const lineStart = startOfLine(text, start);
   const after = /^[ \t]*;?[ \t]*(\r?\n|$)?/.exec(text.slice(end))!;
   const isAlone = text.slice(lineStart, start).trim() === '' && after[1] !== undefined;

@@ -1,26 +1,35 @@
 /** Gives a line the arrowhead that is drawn apart from it: a triangle, a chevron, or two short strokes. */
 import { boundingBoxOf, centerOf, distance, gapBetween, lengthOf, rectAt, type Point, type Rect } from './geometry.ts';
-import { connector, extentOf, isStroke, pathOf, type Connector, type End, type Figure, type Sketch } from './sketch.ts';
+import {
+  connector,
+  extentOf,
+  isStroke,
+  pathOf,
+  type Connector,
+  type End,
+  type SketchFigure,
+  type Sketch,
+} from './sketch.ts';
 
 /** The largest size of an arrowhead, in pixels. */
 const LARGEST = 40;
 const TOUCH = 8;
 
 interface Mark {
-  readonly source: Figure | Connector;
+  readonly source: SketchFigure | Connector;
   readonly bounds: Rect;
 }
 
 const sizeOf = ({ width, height }: Rect): number => Math.max(width, height);
 
 export function withArrowheads(sketch: Sketch): Sketch {
-  const isPointed = ({ label, outline, shape }: Figure): boolean =>
+  const isPointed = ({ label, outline, shape }: SketchFigure): boolean =>
     label === '' && (shape === 'diamond' || (shape === 'other' && outline === 'polygon'));
   const marks = [
     ...sketch.figures.filter(isPointed).map((source) => ({ source, bounds: source.bounds })),
     ...sketch.connectors.filter(isStroke).map((source) => ({ source, bounds: extentOf(source) })),
   ].filter(({ bounds }) => sizeOf(bounds) <= LARGEST);
-  const used = new Set<Figure | Connector>();
+  const used = new Set<SketchFigure | Connector>();
 
   const headAt = (line: Connector, { point }: End, before: Point): End | undefined => {
     const length = lengthOf(pathOf(line));

@@ -2,24 +2,24 @@
  * Turns connectors into arrows between figures. Connectors that meet form a net, like wires on a circuit board, and a
  * net leads from each of its tails to each of its heads. That covers forks, waypoints, buses and chains of lines.
  */
-import { Ends, hasHeadAt, type Contact, type Side } from './ends.ts';
+import { Ends, hasHeadAt, type Contact, type ArrowSide } from './ends.ts';
 import { distance, nearest, type Point } from './geometry.ts';
 import { connectedGroups } from './partition.ts';
-import type { SketchArrow, Connector, Figure, Sketch } from './sketch.ts';
+import type { SketchArrow, Connector, SketchFigure, Sketch } from './sketch.ts';
 
 /** An arrow with one end at a figure, and the other in the open. */
 export interface Stray {
-  readonly figure: Figure;
+  readonly figure: SketchFigure;
   /** The side that is in the open. */
-  readonly side: Side;
+  readonly side: ArrowSide;
   readonly point: Point;
 }
 
 /** Where a net ends at a figure. */
 interface Terminal {
   readonly connector: Connector;
-  readonly side: Side;
-  readonly figure: Figure;
+  readonly side: ArrowSide;
+  readonly figure: SketchFigure;
   readonly isGuess: boolean;
 }
 
@@ -31,7 +31,7 @@ export function findArrows({ figures, connectors }: Sketch): {
 } {
   const ends = new Ends(figures, connectors);
   const contacts = new Map(connectors.map((connector) => [connector, ends.of(connector)]));
-  const contactAt = (connector: Connector, side: Side): Contact => contacts.get(connector)![side];
+  const contactAt = (connector: Connector, side: ArrowSide): Contact => contacts.get(connector)![side];
   const meetings = connectors.flatMap((connector) =>
     SIDES.map((side) => contactAt(connector, side)).flatMap((contact) =>
       contact.figure ? [] : contact.joins.map((other) => [connector, other] as const),

@@ -10,7 +10,7 @@ import {
   shareWithin,
 } from './geometry.ts';
 import { isSchema } from './roles.ts';
-import { extentOf, isText, pathOf, normalizeLabel, type Connector, type Figure, type Sketch } from './sketch.ts';
+import { extentOf, isText, pathOf, normalizeLabel, type Connector, type SketchFigure, type Sketch } from './sketch.ts';
 import { beginsWithName, isNoteTitle, isProse, isRequest, isSectionTitle, isVersionTitle, meaningOf } from './texts.ts';
 
 /**
@@ -23,13 +23,13 @@ const HEADING = 1.3;
 export function withCaptions(sketch: Sketch): Sketch {
   const shapes = sketch.figures.filter((figure) => !isText(figure));
   const loose = new Set(textsOf(sketch.figures));
-  const captions = new Map<Figure | Connector, Figure>();
+  const captions = new Map<SketchFigure | Connector, SketchFigure>();
 
   /** Gives each owner one text, the closest pairs first. @returns the owners that got one */
-  const assign = <T extends Figure | Connector>(
+  const assign = <T extends SketchFigure | Connector>(
     owners: readonly T[],
-    fits: (text: Figure) => boolean,
-    gap: (text: Figure, owner: T) => number,
+    fits: (text: SketchFigure) => boolean,
+    gap: (text: SketchFigure, owner: T) => number,
     reach: number,
   ): readonly T[] => {
     const free = owners.filter((owner) => !captions.has(owner));
@@ -46,10 +46,10 @@ export function withCaptions(sketch: Sketch): Sketch {
   };
 
   const boxes = shapes.filter(({ isFrame }) => !isFrame);
-  const unnamed = ({ label }: Figure | Connector): boolean => label === '';
-  const between = (text: Figure, box: Figure): number => gapBetween(text.bounds, box.bounds);
+  const unnamed = ({ label }: SketchFigure | Connector): boolean => label === '';
+  const between = (text: SketchFigure, box: SketchFigure): number => gapBetween(text.bounds, box.bounds);
   // A name stands above, below or beside the middle of its shape, and the label of an arrow seldom does.
-  const toName = (text: Figure, box: Figure): number => between(text, box) + offCenter(text, box) / 2;
+  const toName = (text: SketchFigure, box: SketchFigure): number => between(text, box) + offCenter(text, box) / 2;
   assign(boxes.filter(unnamed), (text) => isKnownName(text) && !text.isHeading, toName, REACH.name);
   assign(boxes.filter(unnamed), (text) => isLabel(text) && !isRequest(text.label), toName, REACH.name);
   assign(boxes.filter(unnamed), isKnownName, toName, REACH.knownName);
@@ -58,13 +58,13 @@ export function withCaptions(sketch: Sketch): Sketch {
   for (const text of pointedAt) loose.delete(text);
 
   const routes = new Map(sketch.connectors.map((each) => [each, { path: pathOf(each), extent: extentOf(each) }]));
-  const toArrow = ({ bounds }: Figure, arrow: Connector): number => {
+  const toArrow = ({ bounds }: SketchFigure, arrow: Connector): number => {
     const { path, extent } = routes.get(arrow)!;
     return gapBetween(bounds, extent) > REACH.farArrow ? Infinity : gapToPath(bounds, path);
   };
   const arrows = sketch.connectors.filter(unnamed);
   assign(arrows, isLabel, toArrow, 0);
-  const toTitle = (text: Figure, container: Figure): number => {
+  const toTitle = (text: SketchFigure, container: SketchFigure): number => {
     const gap = gapToTitle(text, container);
     return gap <= REACH.title && boxes.some((box) => between(text, box) < Math.min(gap, REACH.detail)) ? Infinity : gap;
   };
@@ -73,7 +73,7 @@ export function withCaptions(sketch: Sketch): Sketch {
   assign(arrows, isLabel, toArrow, REACH.arrow);
   assign(boxes, (text) => isLabel(text) && beginsWithName(text.label), between, REACH.detail);
   // Farther off, a text that is closer to a box is more likely a remark on that box.
-  const toFarArrow = (text: Figure, arrow: Connector): number => {
+  const toFarArrow = (text: SketchFigure, arrow: Connector): number => {
     const gap = toArrow(text, arrow);
     return gap <= REACH.farArrow && !isRequest(text.label) && boxes.some((box) => between(text, box) < gap)
       ? Infinity
@@ -102,7 +102,7 @@ export function withCaptions(sketch: Sketch): Sketch {
 }
 
 /** The loose texts, with the headings among them marked. */
-function textsOf(figures: readonly Figure[]): readonly Figure[] {
+function textsOf(figures: readonly SketchFigure[]): readonly SketchFigure[] {
   const names = figures.filter(({ label, fontSize }) => fontSize !== undefined && meaningOf(label) !== undefined);
   const sizes = names.map(({ fontSize }) => fontSize!).toSorted((one, other) => one - other);
   const usual = sizes[Math.floor(sizes.length / 2)] ?? Infinity;
@@ -111,9 +111,9 @@ function textsOf(figures: readonly Figure[]): readonly Figure[] {
     .map((text) => ({ ...text, isHeading: (text.fontSize ?? 0) >= HEADING * usual }));
 }
 
-const isKnownName = (text: Figure): boolean => meaningOf(text.label) !== undefined && !isSchema(text);
+const isKnownName = (text: SketchFigure): boolean => meaningOf(text.label) !== undefined && !isSchema(text);
 
-function isLabel(text: Figure): boolean {
+function isLabel(text: SketchFigure): boolean {
   const { label, isHeading } = text;
   const isTitle = isHeading || isSectionTitle(label) || isVersionTitle(label);
   const isList = label.split('\n').length > 3 || (label.includes('\n') && isSchema(text));
@@ -122,7 +122,11 @@ function isLabel(text: Figure): boolean {
 }
 
 /** What an arrow points at may be a box, even without an outline. */
-function textsPointedAt(texts: readonly Figure[], boxes: readonly Figure[], connectors: readonly Connector[]) {
+function textsPointedAt(
+  texts: readonly SketchFigure[],
+  boxes: readonly SketchFigure[],
+  connectors: readonly Connector[],
+) {
   const ends = connectors.flatMap(({ from, to }) => [from, to]);
   const bound = new Set(ends.map(({ id }) => id));
   const freeEnds = ends.filter(({ id }) => id === undefined).map(({ point }) => rectAt(point));
@@ -137,7 +141,7 @@ function textsPointedAt(texts: readonly Figure[], boxes: readonly Figure[], conn
   );
 }
 
-function attachCaption(shape: Figure, caption: Figure | undefined): Figure {
+function attachCaption(shape: SketchFigure, caption: SketchFigure | undefined): SketchFigure {
   if (!caption) return shape;
   return {
     ...shape,
@@ -148,13 +152,13 @@ function attachCaption(shape: Figure, caption: Figure | undefined): Figure {
   };
 }
 
-function offCenter(text: Figure, box: Figure): number {
+function offCenter(text: SketchFigure, box: SketchFigure): number {
   const [one, other] = [centerOf(text.bounds), centerOf(box.bounds)];
   return Math.min(Math.abs(one.x - other.x), Math.abs(one.y - other.y));
 }
 
 /** A title stands along the outline, on either side. One inside comes first. */
-function gapToTitle({ bounds }: Figure, container: Figure): number {
+function gapToTitle({ bounds }: SketchFigure, container: SketchFigure): number {
   if (shareWithin(bounds, container.bounds) < 1) return 10 + gapBetween(bounds, container.bounds);
   return gapToOutline(centerOf(bounds), container.bounds) - bounds.height / 2;
 }

@@ -1,7 +1,7 @@
 /** Finds the queues that people draw as a row of empty cells. */
 import { shareWithin } from './geometry.ts';
 import { mergeFigures } from './merge.ts';
-import type { Figure, Sketch } from './sketch.ts';
+import type { SketchFigure, Sketch } from './sketch.ts';
 
 const MIN_CELLS = 3;
 /** Wider cells are those of a table, or boxes. */
@@ -10,7 +10,7 @@ const WIDEST_CELL = 1.25;
 const SLACK = 0.15;
 
 export function withCellsJoined(sketch: Sketch): Sketch {
-  const rows: Figure[][] = [];
+  const rows: SketchFigure[][] = [];
   for (const cell of sketch.figures.filter(isCell).toSorted((one, other) => one.bounds.x - other.bounds.x)) {
     const row = rows.find((each) => follows(each.at(-1)!, cell));
     if (row) row.push(cell);
@@ -18,22 +18,22 @@ export function withCellsJoined(sketch: Sketch): Sketch {
   }
   const queues = rows.filter((row) => row.length >= MIN_CELLS && !hasContents(row, sketch));
   const used = new Set(queues.flat());
-  const joined = queues.map((row): Figure => ({ ...mergeFigures(row), shape: 'pipe', groups: row[0]!.groups }));
+  const joined = queues.map((row): SketchFigure => ({ ...mergeFigures(row), shape: 'pipe', groups: row[0]!.groups }));
   return { ...sketch, figures: [...sketch.figures.filter((figure) => !used.has(figure)), ...joined] };
 }
 
-function isCell({ shape, outline, label, icon, isFrame, bounds }: Figure): boolean {
+function isCell({ shape, outline, label, icon, isFrame, bounds }: SketchFigure): boolean {
   const isPlain = shape === 'other' && !outline && !icon && !isFrame;
   return isPlain && label === '' && bounds.width <= WIDEST_CELL * bounds.height;
 }
 
-function follows({ bounds: left }: Figure, { bounds: right }: Figure): boolean {
+function follows({ bounds: left }: SketchFigure, { bounds: right }: SketchFigure): boolean {
   const misses = [left.x + left.width - right.x, left.y - right.y, left.height - right.height];
   return misses.every((miss) => Math.abs(miss) <= SLACK * left.height);
 }
 
 /** Zones and servers stand side by side too, with boxes or names in them. */
-function hasContents(row: readonly Figure[], { figures }: Sketch): boolean {
+function hasContents(row: readonly SketchFigure[], { figures }: Sketch): boolean {
   return figures.some(
     ({ label, bounds }) => label !== '' && row.some((cell) => shareWithin(bounds, cell.bounds) > 0.9),
   );

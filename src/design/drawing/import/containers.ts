@@ -3,16 +3,16 @@ import { groupBy } from '../../../shared/util/group-by.ts';
 import { areaOf, nearest, shareWithin } from './geometry.ts';
 import { mergeFigures } from './merge.ts';
 import { isSchema } from './roles.ts';
-import { isPicture, isText, normalizeLabel, type Figure, type Sketch } from './sketch.ts';
+import { isPicture, isText, normalizeLabel, type SketchFigure, type Sketch } from './sketch.ts';
 import { namesComponent } from './texts.ts';
 
 /** Things drawn by hand stick out a little, and texts more so. */
 const INSIDE = { shape: 0.8, text: 0.5 };
 
 /** The smallest of the candidates that the figure lies in. */
-export function findHolder(figure: Figure, candidates: readonly Figure[]): Figure | undefined {
+export function findHolder(figure: SketchFigure, candidates: readonly SketchFigure[]): SketchFigure | undefined {
   const { bounds } = figure;
-  const holds = (other: Figure): boolean =>
+  const holds = (other: SketchFigure): boolean =>
     isText(figure)
       ? shareWithin(bounds, other.bounds) >= INSIDE.text
       : areaOf(other.bounds) > areaOf(bounds) && shareWithin(bounds, other.bounds) >= INSIDE.shape;
@@ -26,10 +26,10 @@ export function withContainers(sketch: Sketch): Sketch {
   const shapes = sketch.figures.filter((figure) => !isText(figure));
   const contents = groupBy(sketch.figures, (figure) => findHolder(figure, shapes));
   const bound = new Set(sketch.connectors.flatMap(({ from, to }) => [from.id, to.id]));
-  const isBound = ({ ids }: Figure): boolean => ids.some((id) => bound.has(id));
-  const isBox = (figure: Figure): boolean => !isText(figure) && (figure.label !== '' || isBound(figure));
+  const isBound = ({ ids }: SketchFigure): boolean => ids.some((id) => bound.has(id));
+  const isBox = (figure: SketchFigure): boolean => !isText(figure) && (figure.label !== '' || isBound(figure));
 
-  const resolved = new Map<Figure, readonly Figure[]>();
+  const resolved = new Map<SketchFigure, readonly SketchFigure[]>();
   for (const shape of shapes.toSorted((one, other) => areaOf(one.bounds) - areaOf(other.bounds))) {
     const inner = (contents.get(shape) ?? []).flatMap((each) => resolved.get(each) ?? each);
     const isNamedBox = isPicture(shape) || [shape, ...inner.filter(isText)].some(({ label }) => namesComponent(label));
@@ -49,7 +49,7 @@ export function withContainers(sketch: Sketch): Sketch {
   return { ...sketch, figures: (contents.get(undefined) ?? []).flatMap((each) => resolved.get(each) ?? each) };
 }
 
-function withContents(shape: Figure, inner: readonly Figure[]): Figure {
+function withContents(shape: SketchFigure, inner: readonly SketchFigure[]): SketchFigure {
   if (inner.length === 0) return { ...shape, isFrame: false };
   const whole = mergeFigures([shape, ...inner]);
   // The shape's own name comes first, wherever in the shape it stands.

@@ -1,6 +1,15 @@
 /** Removes what would otherwise catch the ends of arrows or the names of shapes. */
 import { areaOf, gapBetween, gapToPath, expandRect, lengthOf, rectAt, shareWithin } from './geometry.ts';
-import { extentOf, isStroke, isText, pathOf, type Connector, type End, type Figure, type Sketch } from './sketch.ts';
+import {
+  extentOf,
+  isStroke,
+  isText,
+  pathOf,
+  type Connector,
+  type End,
+  type SketchFigure,
+  type Sketch,
+} from './sketch.ts';
 import { isStep } from './texts.ts';
 
 /** The size limits for each kind of decoration, in pixels. */
@@ -8,9 +17,9 @@ const LARGEST = { dot: 20, step: 60, handwriting: 60, distanceOfUnderline: 12 };
 const LOOSE_END = 25;
 
 export function withoutDecoration(sketch: Sketch): Sketch {
-  const fits = ({ bounds }: Figure, size: number): boolean => Math.max(bounds.width, bounds.height) <= size;
+  const fits = ({ bounds }: SketchFigure, size: number): boolean => Math.max(bounds.width, bounds.height) <= size;
   // Connectors that are bound to a dot still meet there.
-  const isDot = (figure: Figure): boolean =>
+  const isDot = (figure: SketchFigure): boolean =>
     figure.label === '' && !figure.icon && !figure.isFrame && (figure.outline === 'dot' || fits(figure, LARGEST.dot));
   const figures = sketch.figures.filter((each) => !isDot(each) && !(isStep(each.label) && fits(each, LARGEST.step)));
   const solid = figures.filter(({ isFrame, bounds }) => !isFrame && areaOf(bounds) > 0);

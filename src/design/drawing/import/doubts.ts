@@ -1,7 +1,7 @@
 /** What people should check in an import. */
-import type { Check } from '../../../shared/contract/design/board.ts';
-import { nameOf, UNNAMED, type Graph } from './graph.ts';
-import type { SketchArrow, Figure } from './sketch.ts';
+import type { ImportDoubt } from '../../../shared/contract/design/board.ts';
+import { nameOf, UNNAMED, type ImportedGraph } from './graph.ts';
+import type { SketchArrow, SketchFigure } from './sketch.ts';
 import { isRequest, meaningOf } from './texts.ts';
 
 const MAX_CHARACTERS = 40;
@@ -13,21 +13,25 @@ const UNCONFIRMED = 'This is our reading of an imported drawing. Compare it with
  * What the user should check in an imported drawing.
  * @param ids the ids of the boxes, containers and notes that are written
  */
-export function listChecks(graph: Graph, ids: ReadonlyMap<Figure, string>): readonly Check[] {
+export function listChecks(graph: ImportedGraph, ids: ReadonlyMap<SketchFigure, string>): readonly ImportDoubt[] {
   const { boxes, notes, arrows, guesses, ties, missing, doubts } = graph;
-  const check = (about: Check['about'], figures: readonly (Figure | undefined)[], text: string): Check => ({
+  const check = (
+    about: ImportDoubt['about'],
+    figures: readonly (SketchFigure | undefined)[],
+    text: string,
+  ): ImportDoubt => ({
     about,
     ids: figures.flatMap((figure) => (figure && ids.get(figure)) ?? []),
     text,
   });
-  const name = (figure: Figure): string => quoteLabel(nameOf(figure));
+  const name = (figure: SketchFigure): string => quoteLabel(nameOf(figure));
   const both = ({ from, to }: Pick<SketchArrow, 'from' | 'to'>): string => `${name(from)} → ${name(to)}`;
-  const aboutName = (box: Figure): readonly Check[] => {
+  const aboutName = (box: SketchFigure): readonly ImportDoubt[] => {
     if (nameOf(box) === UNNAMED) return [check('name', [box], 'We found no name for this shape. Rename "Unnamed".')];
     const isDoubtful = box.isNameGuessed && box.shape === 'other' && !meaningOf(box.label);
     return isDoubtful ? [check('name', [box], `We named a shape after the text beside it: ${name(box)}.`)] : [];
   };
-  const aboutNote = (note: Figure): Check => {
+  const aboutNote = (note: SketchFigure): ImportDoubt => {
     const [caller, callee] = [ties.find(({ to }) => to === note)?.from, ties.find(({ from }) => from === note)?.to];
     return check('note', [caller, note, callee], `We took ${quoteLabel(note.label)} for a note.`);
   };

@@ -4,12 +4,12 @@ import type { Point, Rect } from './geometry.ts';
 import { walkXml, type Attributes } from './markup.ts';
 import { checkElements } from './sketch.ts';
 
-export interface Page {
+export interface DrawioPage {
   readonly name: string;
-  readonly cells: Cell[];
+  readonly cells: DrawioCell[];
 }
 
-export interface Cell {
+export interface DrawioCell {
   /** The cell's attributes, including those of the object around it if it has custom properties. */
   readonly attributes: Attributes;
   /** The cell's bounds. Like its points, they are relative to its parent. */
@@ -27,8 +27,8 @@ const OBJECTS = new Set(['object', 'UserObject']);
  * Parses the pages of a draw.io file, and unpacks the compressed ones.
  * @throws ImportError
  */
-export function parsePages(xml: string, unpacker: Unpacker): readonly Page[] {
-  const pages: Page[] = [];
+export function parsePages(xml: string, unpacker: Unpacker): readonly DrawioPage[] {
+  const pages: DrawioPage[] = [];
   let object: Attributes = {};
   let packed = '';
   let count = 0;

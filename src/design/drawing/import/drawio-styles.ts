@@ -1,7 +1,7 @@
 /** What the style of a draw.io cell says: `ellipse;shape=cloud;dashed=1`. */
 import { wordsOf } from '../../../shared/util/words.ts';
-import type { Shape } from '../reading/flowchart.ts';
-import type { Figure } from './sketch.ts';
+import type { FlowchartShape } from '../reading/flowchart.ts';
+import type { SketchFigure } from './sketch.ts';
 
 /** A name without a value, such as `ellipse`, stands for the shape unless another is given. */
 export type Style = ReadonlyMap<string, string>;
@@ -15,7 +15,7 @@ export function parseStyle(written = ''): Style {
   ]);
 }
 
-const SHAPES: readonly (readonly [RegExp, Shape])[] = [
+const SHAPES: readonly (readonly [RegExp, FlowchartShape])[] = [
   [/^(?:text|edgeLabel|note2?|callout|curlyBracket)$|\.annotation/, 'note'],
   [/^(?:cylinder\d?|datastore)$|flowchart\.database$/, 'cylinder'],
   [/\.direct_data$/, 'pipe'],
@@ -23,7 +23,7 @@ const SHAPES: readonly (readonly [RegExp, Shape])[] = [
   [/^(?:actor|umlActor)$|c4\.person/, 'person'],
 ];
 
-export function shapeOf(style: Style): Shape {
+export function shapeOf(style: Style): FlowchartShape {
   const name = style.get('shape') ?? '';
   const isInvisible = name === '' && style.get('strokeColor') === 'none' && style.get('fillColor') === 'none';
   const shape = isInvisible ? 'note' : (SHAPES.find(([names]) => names.test(name))?.[1] ?? 'other');
@@ -32,13 +32,13 @@ export function shapeOf(style: Style): Shape {
   return shape === 'cylinder' && isLying ? 'pipe' : shape;
 }
 
-const OUTLINE_OF = new Map<string | undefined, Figure['outline']>([
+const OUTLINE_OF = new Map<string | undefined, SketchFigure['outline']>([
   ['ellipse', 'ellipse'],
   ['triangle', 'polygon'],
   ['waypoint', 'dot'],
 ]);
 
-export const outlineOf = (style: Style): Figure['outline'] => OUTLINE_OF.get(style.get('shape'));
+export const outlineOf = (style: Style): SketchFigure['outline'] => OUTLINE_OF.get(style.get('shape'));
 
 /** Libraries whose shapes are named after their outline, and not after what they show. */
 const OUTLINES = /^mxgraph\.(?:basic|flowchart|arrows|mockup|bpmn|c4|lean_mapping|dfd)/;

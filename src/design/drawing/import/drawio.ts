@@ -1,19 +1,19 @@
 /** Reads a draw.io file. Each page is a sketch. */
 import { groupBy } from '../../../shared/util/group-by.ts';
 import type { Unpacker } from './compression.ts';
-import { parsePages, type Cell } from './drawio-pages.ts';
+import { parsePages, type DrawioCell } from './drawio-pages.ts';
 import { parseIconName, isFrame, outlineOf, parseStyle, shapeOf, type Style } from './drawio-styles.ts';
 import { boundingBoxOf, centerOf, type Point, type Rect } from './geometry.ts';
 import { textOfHtml } from './markup.ts';
-import { connector, normalizeLabel, type Connector, type End, type Figure, type Sketch } from './sketch.ts';
+import { connector, normalizeLabel, type Connector, type End, type SketchFigure, type Sketch } from './sketch.ts';
 
 /** This limit also ends a cycle of parents. */
 const MAX_ANCESTORS = 30;
 const USUAL_FONT_SIZE = 12;
 
-const isEdge = ({ attributes }: Cell): boolean => attributes['edge'] === '1';
-const isVertex = ({ attributes }: Cell): boolean => attributes['vertex'] === '1';
-const idOf = ({ attributes }: Cell): string => attributes['id'] ?? '';
+const isEdge = ({ attributes }: DrawioCell): boolean => attributes['edge'] === '1';
+const isVertex = ({ attributes }: DrawioCell): boolean => attributes['vertex'] === '1';
+const idOf = ({ attributes }: DrawioCell): string => attributes['id'] ?? '';
 
 /**
  * Reads a draw.io file into one sketch for each page.
@@ -28,12 +28,12 @@ export function readDrawio(xml: string, unpacker: Unpacker): readonly Sketch[] {
 }
 
 class Model {
-  private readonly cells: readonly Cell[];
-  private readonly byId: ReadonlyMap<string | undefined, Cell>;
-  private readonly children: ReadonlyMap<string | undefined, readonly Cell[]>;
-  private readonly styles: ReadonlyMap<Cell, Style>;
+  private readonly cells: readonly DrawioCell[];
+  private readonly byId: ReadonlyMap<string | undefined, DrawioCell>;
+  private readonly children: ReadonlyMap<string | undefined, readonly DrawioCell[]>;
+  private readonly styles: ReadonlyMap<DrawioCell, Style>;
 
-  constructor(cells: readonly Cell[]) {
+  constructor(cells: readonly DrawioCell[]) {
     this.cells = cells;
     this.byId = new Map(cells.map((cell) => [idOf(cell), cell]));
     this.children = groupBy(cells, ({ attributes }) => attributes['parent']);
@@ -53,7 +53,7 @@ class Model {
     };
   }
 
-  private hasRows(cell: Cell): boolean {
+  private hasRows(cell: DrawioCell): boolean {
     const style = this.styles.get(cell)!;
     // A pool stacks its lanes in the same way.
     const first = this.children.get(idOf(cell))?.[0];
@@ -63,7 +63,7 @@ class Model {
   }
 
   /** @param parts the cell, and its rows if it has any */
-  private figure(cell: Cell, parts: readonly Cell[]): Figure {
+  private figure(cell: DrawioCell, parts: readonly DrawioCell[]): SketchFigure {
     const style = this.styles.get(cell)!;
     // The cells of a table's row share a line.
     const rows = groupBy(parts, (part) =>
@@ -84,12 +84,12 @@ class Model {
     };
   }
 
-  private groups(cell: Cell): readonly string[] {
+  private groups(cell: DrawioCell): readonly string[] {
     const groups = [cell, ...this.ancestors(cell)].filter((each) => this.styles.get(each)!.get('shape') === 'group');
     return groups.map(idOf).toReversed();
   }
 
-  private connector(cell: Cell): Connector | undefined {
+  private connector(cell: DrawioCell): Connector | undefined {
     const style = this.styles.get(cell)!;
     const origin = this.origin(cell);
     const placed = ({ x, y }: Point): Point => ({ x: origin.x + x, y: origin.y + y });
@@ -125,12 +125,12 @@ class Model {
   }
 
   /** The middle of an edge, where another edge meets it. */
-  private middleOf(edge: Cell): Point {
+  private middleOf(edge: DrawioCell): Point {
     const ends = ['source', 'target'].flatMap((side) => this.byId.get(edge.attributes[side]) ?? []);
     return centerOf(boundingBoxOf((ends.length > 0 ? ends : [edge]).map((end) => this.bounds(end))));
   }
 
-  private label(cell: Cell): string {
+  private label(cell: DrawioCell): string {
     const { attributes } = cell;
     const style = this.styles.get(cell)!;
     const written = (attributes['value'] ?? '').slice(0, 10_000);
@@ -143,7 +143,7 @@ class Model {
     return normalizeLabel(style.get('html') === '1' || /<br\b/i.test(filled) ? textOfHtml(filled) : filled);
   }
 
-  private bounds(cell: Cell): Rect {
+  private bounds(cell: DrawioCell): Rect {
     const origin = this.origin(cell);
     const parent = this.ancestors(cell)[0]?.bounds;
     const { x, y, width, height } = cell.bounds;
@@ -154,7 +154,7 @@ class Model {
     return { x: center.x - height / 2, y: center.y - width / 2, width: height, height: width };
   }
 
-  private origin(cell: Cell): Point {
+  private origin(cell: DrawioCell): Point {
     return this.ancestors(cell).reduce((sum, { bounds }) => ({ x: sum.x + bounds.x, y: sum.y + bounds.y }), {
       x: 0,
       y: 0,
@@ -162,9 +162,9 @@ class Model {
   }
 
   /** Lists a cell's ancestors, the innermost first. */
-  private ancestors(cell: Cell): readonly Cell[] {
-    const found: Cell[] = [];
-    const parentOf = ({ attributes }: Cell): Cell | undefined => this.byId.get(attributes['parent']);
+  private ancestors(cell: DrawioCell): readonly DrawioCell[] {
+    const found: DrawioCell[] = [];
+    const parentOf = ({ attributes }: DrawioCell): DrawioCell | undefined => this.byId.get(attributes['parent']);
     for (let each = parentOf(cell); each && found.length < MAX_ANCESTORS; each = parentOf(each)) found.push(each);
     return found;
   }

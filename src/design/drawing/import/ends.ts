@@ -2,7 +2,7 @@
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { findHolder } from './containers.ts';
 import { distance, gapBetween, gapToOutline, gapToPath, nearest, rectAt, type Point } from './geometry.ts';
-import { isText, pathOf, type Connector, type Figure } from './sketch.ts';
+import { isText, pathOf, type Connector, type SketchFigure } from './sketch.ts';
 import { isProse } from './texts.ts';
 
 /** How far a loose end may be from what it means, in pixels. A line without a head may be mere decoration. */
@@ -10,23 +10,23 @@ const REACH = { touch: 8, line: 25, arrow: 60, aimed: 140 };
 /** Closer to the end of a trunk than this, another end is only its neighbor. */
 const TRUNK_END = 30;
 
-export type Side = 'from' | 'to';
+export type ArrowSide = 'from' | 'to';
 
 export type Contact =
-  | { readonly figure: Figure; readonly isGuess: boolean }
+  | { readonly figure: SketchFigure; readonly isGuess: boolean }
   | { readonly figure?: undefined; readonly joins: readonly Connector[] };
 
-export const hasHeadAt = ({ heads }: Connector, side: Side): boolean =>
+export const hasHeadAt = ({ heads }: Connector, side: ArrowSide): boolean =>
   heads === 'both' || (heads === 'one' && side === 'to');
 
 export class Ends {
-  private readonly figures: readonly Figure[];
+  private readonly figures: readonly SketchFigure[];
   private readonly paths: ReadonlyMap<Connector, readonly Point[]>;
-  private readonly byId: ReadonlyMap<string | undefined, Figure>;
+  private readonly byId: ReadonlyMap<string | undefined, SketchFigure>;
   /** Maps a connector's id to the connector, and a dot's id to the connectors that are bound to it. */
   private readonly joined: ReadonlyMap<string | undefined, readonly Connector[]>;
 
-  constructor(figures: readonly Figure[], connectors: readonly Connector[]) {
+  constructor(figures: readonly SketchFigure[], connectors: readonly Connector[]) {
     this.figures = figures;
     this.paths = new Map(connectors.map((each) => [each, pathOf(each)]));
     this.byId = new Map(figures.flatMap((figure) => figure.ids.map((id) => [id, figure] as const)));
@@ -36,9 +36,9 @@ export class Ends {
     this.joined = new Map([...byMention].map(([id, same]) => [id, same.map(({ line }) => line)]));
   }
 
-  of(connector: Connector): Readonly<Record<Side, Contact>> {
+  of(connector: Connector): Readonly<Record<ArrowSide, Contact>> {
     // The end that is closer to a figure chooses first, because the other can't have the same.
-    const gapAt = (side: Side): number =>
+    const gapAt = (side: ArrowSide): number =>
       this.byId.has(connector[side].id)
         ? -1
         : Math.min(...this.figures.map((figure) => gapTo(connector[side].point, figure)));
@@ -52,7 +52,7 @@ export class Ends {
    * Finds what one end of a connector is attached to. The surest evidence comes first.
    * @param taken the figure at the other end
    */
-  private contact(connector: Connector, side: Side, taken?: Figure): Contact {
+  private contact(connector: Connector, side: ArrowSide, taken?: SketchFigure): Contact {
     const { id, point } = connector[side];
     const bound = this.byId.get(id);
     if (bound) return { figure: this.touchedWithin(bound, point) ?? bound, isGuess: false };
@@ -66,7 +66,7 @@ export class Ends {
       return joins.length > 0 ? { joins } : undefined;
     };
     const touched = [...this.paths].filter(([, path]) => gapToPath(rectAt(point), path) <= REACH.touch + 2);
-    const sidesAt = (line: Connector): readonly Side[] =>
+    const sidesAt = (line: Connector): readonly ArrowSide[] =>
       (['from', 'to'] as const).filter((each) => distance(line[each].point, point) < TRUNK_END);
     // Two heads side by side point at the same thing, and two tails come from the same thing.
     const isNeighbor = (line: Connector): boolean =>
@@ -92,7 +92,7 @@ export class Ends {
   }
 
   /** An editor binds an arrow to a container even if it goes on to touch a box in there. */
-  private touchedWithin(container: Figure, point: Point): Figure | undefined {
+  private touchedWithin(container: SketchFigure, point: Point): SketchFigure | undefined {
     if (!container.isFrame) return undefined;
     const inner = this.figures.filter((each) => !each.isFrame && !isText(each) && findHolder(each, [container]));
     const reach = Math.min(REACH.touch, gapToOutline(point, container.bounds) - 1);
@@ -100,7 +100,7 @@ export class Ends {
   }
 
   /** The first box that the arrow would hit if it were longer. */
-  private aimedAt(connector: Connector, side: Side, figures: readonly Figure[]): Contact | undefined {
+  private aimedAt(connector: Connector, side: ArrowSide, figures: readonly SketchFigure[]): Contact | undefined {
     const path = this.paths.get(connector)!;
     const [end, ...rest] = side === 'to' ? path.toReversed() : path;
     const before = rest.find((point) => distance(point, end!) > REACH.touch);
@@ -124,7 +124,7 @@ export class Ends {
  * The distance to a figure, weighted against frames and texts. An arrow that stops short of a box in a container, or of
  * a box with a note, still means the box.
  */
-function gapTo(point: Point, figure: Figure): number {
+function gapTo(point: Point, figure: SketchFigure): number {
   if (figure.isFrame) return 3 * gapToOutline(point, figure.bounds) + REACH.touch;
   return gapBetween(rectAt(point), figure.bounds) * (isText(figure) ? 2 : 1);
 }

@@ -4,7 +4,7 @@ import { groupBy } from '../../../shared/util/group-by.ts';
 import { bytesOf, decodeOrThrow, type Unpacker } from './compression.ts';
 import { boundingBoxOf, centerOf, distance, rectAt, shareWithin, type Point, type Rect } from './geometry.ts';
 import { checkElements, connector, damagedDrawingError, ImportError, normalizeLabel } from './sketch.ts';
-import type { Connector, Figure, Sketch } from './sketch.ts';
+import type { Connector, SketchFigure, Sketch } from './sketch.ts';
 
 // Like Excalidraw, we take a default for whatever an old version or a script has left out.
 const Pixels = v.fallback(v.pipe(v.union([v.number(), v.string()]), v.transform(Number), v.finite()), 0);
@@ -103,13 +103,13 @@ function isConnector(element: Element): boolean {
   return distance(path[0]!, path.at(-1)!) > slack;
 }
 
-const OUTLINES: Readonly<Record<string, Figure['outline']>> = {
+const OUTLINES: Readonly<Record<string, SketchFigure['outline']>> = {
   ellipse: 'ellipse',
   line: 'polygon',
   freedraw: 'polygon',
 };
 
-function figureOf(element: Element, inscription: Element): Figure {
+function figureOf(element: Element, inscription: Element): SketchFigure {
   const { id, type, groupIds } = element;
   return {
     ids: [id],

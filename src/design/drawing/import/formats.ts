@@ -3,10 +3,10 @@
 /** The files that are imported, whatever is in them. */
 export const isDrawingFile = (name: string): boolean => /\.(?:excalidraw(?:\.md)?|drawio|dio|svg|png)$/i.test(name);
 
-export type Format = 'excalidraw' | 'drawio' | 'svg' | 'obsidian';
+export type DrawingFormat = 'excalidraw' | 'drawio' | 'svg' | 'obsidian';
 
 /** A drawing's format, going by its beginning. Undefined for Mermaid, plain Markdown and everything else. */
-export function detectFormat(text: string): Format | undefined {
+export function detectFormat(text: string): DrawingFormat | undefined {
   const start = text.slice(0, 4_000).trimStart();
   if (start.startsWith('---'))
     return /^excalidraw-plugin:/m.test(start.split(/^---/m)[1] ?? '') ? 'obsidian' : undefined;

@@ -1,6 +1,6 @@
 /** Turns a drawing of Excalidraw or draw.io into a Mermaid flowchart. What we weren't sure of is in its comments. */
 import { decode } from '../../../shared/util/decode.ts';
-import { writeVersions, type Version } from '../board/versions.ts';
+import { writeVersions, type DrawingVersion } from '../board/versions.ts';
 import { LIMITS } from '../reading/flowchart.ts';
 import { tooMany } from '../reading/parser.ts';
 import { readDesign } from '../reading/read-design.ts';
@@ -14,7 +14,7 @@ import { quoteLabel } from './doubts.ts';
 import { readDrawio } from './drawio.ts';
 import { readExcalidraw } from './excalidraw.ts';
 import { detectFormat } from './formats.ts';
-import { buildGraph, type Graph } from './graph.ts';
+import { buildGraph, type ImportedGraph } from './graph.ts';
 import { drawingInPng, drawingInSvg, isPng } from './images.ts';
 import { withNotedLoad } from './load.ts';
 import { withPartsMerged } from './merge.ts';
@@ -59,19 +59,19 @@ export function importDrawing(drawing: Uint8Array | string): string {
  * Picks the version to show. Designs grow, so the largest is most likely the final one. A larger diagram of something
  * else doesn't count.
  */
-function mainVersion(designs: readonly Graph[]): Graph {
+function mainVersion(designs: readonly ImportedGraph[]): ImportedGraph {
   if (designs.length === 1) return designs[0]!;
   const bySize = designs.toReversed().toSorted((one, other) => other.arrows.length - one.arrows.length);
-  const mayBeDesign = (graph: Graph): boolean => !fits(graph) || readDesign(writeFlowchart(graph)).isDesign;
+  const mayBeDesign = (graph: ImportedGraph): boolean => !fits(graph) || readDesign(writeFlowchart(graph)).isDesign;
   return bySize.slice(0, IMPORT_LIMITS.versions).find(mayBeDesign) ?? bySize[0]!;
 }
 
 const tooManyArrows = (): string => tooMany(LIMITS.arrows, 'arrows and lines');
 
-const fits = ({ boxes, containers, arrows }: Graph): boolean =>
+const fits = ({ boxes, containers, arrows }: ImportedGraph): boolean =>
   Math.max(boxes.length, containers.length) <= LIMITS.boxes && arrows.length <= LIMITS.arrows;
 
-function designsIn(sketch: Sketch): readonly Graph[] {
+function designsIn(sketch: Sketch): readonly ImportedGraph[] {
   if (sketch.figures.filter(isText).length > IMPORT_LIMITS.texts)
     throw new ImportError(tooMany(IMPORT_LIMITS.texts, 'loose texts'));
   if (sketch.connectors.filter((line) => !isStroke(line)).length > LIMITS.arrows)
@@ -83,10 +83,14 @@ function designsIn(sketch: Sketch): readonly Graph[] {
 }
 
 /** The main design, with as many of the others in comments as the text has room for. */
-function withVersions(designs: readonly Graph[], main: Graph, others: readonly Graph[]): string {
+function withVersions(
+  designs: readonly ImportedGraph[],
+  main: ImportedGraph,
+  others: readonly ImportedGraph[],
+): string {
   const kept = designs.filter((design) => design === main || others.includes(design));
   const count = designs.filter((design) => design === main || design.arrows.length > 0).length;
-  const versions = kept.map((design, index): Version => {
+  const versions = kept.map((design, index): DrawingVersion => {
     const title = quoteLabel(design.title || `Version ${index + 1}`);
     const remark = count > 1 ? [`The drawing has ${count} versions or pages. Only ${title} runs.`] : [];
     const flowchart = writeFlowchart({ ...design, doubts: [...remark, ...design.doubts] });

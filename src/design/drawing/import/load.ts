@@ -5,10 +5,10 @@ import { readDesign } from '../reading/read-design.ts';
 import { formatPhrase } from '../reading/values.ts';
 import { requestRate } from '../../report/words.ts';
 import { quoteLabel } from './doubts.ts';
-import type { Graph } from './graph.ts';
+import type { ImportedGraph } from './graph.ts';
 
 /** The flowchart with that load and a request to check it, unless its users have a load of their own. */
-export function withNotedLoad(flowchart: string, { notes }: Graph): string {
+export function withNotedLoad(flowchart: string, { notes }: ImportedGraph): string {
   const load = loadInNotes(notes.map(({ label }) => label));
   if (!load) return flowchart;
   const reading = readDesign(flowchart);

@@ -1,7 +1,7 @@
 /** Makes one figure of those that people see as one: the parts of an icon, a stack of copies, a shape and its text. */
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { areaOf, boundingBoxOf, gapBetween, shareWithin } from './geometry.ts';
-import { isPicture, isText, normalizeLabel, type Connector, type Figure, type Sketch } from './sketch.ts';
+import { isPicture, isText, normalizeLabel, type Connector, type SketchFigure, type Sketch } from './sketch.ts';
 import { areColumns } from './texts.ts';
 
 /** An icon has a name, and perhaps a word in its picture. */
@@ -16,7 +16,7 @@ export function withPartsMerged(sketch: Sketch): Sketch {
 }
 
 /** Merges figures into one, whose texts are read from the top. */
-export function mergeFigures(parts: readonly Figure[]): Figure {
+export function mergeFigures(parts: readonly SketchFigure[]): SketchFigure {
   const shapes = parts.filter((part) => !isText(part));
   const labels = parts.toSorted((one, other) => one.bounds.y - other.bounds.y).map(({ label }) => label);
   const [only, another] = shapes;
@@ -36,14 +36,14 @@ export function mergeFigures(parts: readonly Figure[]): Figure {
 
 /** People also group whole parts of a drawing, to move them. Those have many texts, or arrows within. */
 function withIconsMerged(
-  figures: readonly Figure[],
+  figures: readonly SketchFigure[],
   connectors: readonly Connector[],
   depth: number,
-): readonly Figure[] {
+): readonly SketchFigure[] {
   return [...groupBy(figures, ({ groups }) => groups[depth])].flatMap(([group, parts]) => {
     if (group === undefined || parts.length === 1 || depth > 20) return parts;
     const ids = new Set<string | undefined>(parts.flatMap((part) => part.ids));
-    const labelsOf = (some: readonly Figure[]): number => new Set(some.flatMap(({ label }) => label || [])).size;
+    const labelsOf = (some: readonly SketchFigure[]): number => new Set(some.flatMap(({ label }) => label || [])).size;
     const isIcon =
       labelsOf(parts) <= MAX_TEXTS_OF_ICON &&
       labelsOf(parts.filter((part) => !isText(part))) <= 1 &&
@@ -53,8 +53,8 @@ function withIconsMerged(
   });
 }
 
-function withoutStacks(figures: readonly Figure[]): readonly Figure[] {
-  const stacks: Figure[][] = [];
+function withoutStacks(figures: readonly SketchFigure[]): readonly SketchFigure[] {
+  const stacks: SketchFigure[][] = [];
   for (const figure of figures) {
     const stack = isText(figure) ? undefined : stacks.find((each) => isStacked(each.at(-1)!, figure));
     if (stack) stack.push(figure);
@@ -66,12 +66,12 @@ function withoutStacks(figures: readonly Figure[]): readonly Figure[] {
 }
 
 /** Copies peek out at a corner. The rows of a table, and a shape that was pasted onto itself, don't. */
-function isStaggered(stack: readonly Figure[]): boolean {
+function isStaggered(stack: readonly SketchFigure[]): boolean {
   const [back, front] = [stack[0]!.bounds, stack.at(-1)!.bounds];
   return Math.min(Math.abs(back.x - front.x), Math.abs(back.y - front.y)) > MAX_SHADOW;
 }
 
-function isStacked(one: Figure, other: Figure): boolean {
+function isStacked(one: SketchFigure, other: SketchFigure): boolean {
   if (isText(one) || one.isFrame || other.isFrame) return false;
   if (isTableOf(one, other) || isTableOf(other, one)) return true;
   if (one.label && other.label && one.label !== other.label) return false;
@@ -80,7 +80,7 @@ function isStacked(one: Figure, other: Figure): boolean {
 }
 
 /** A table that is drawn as two rectangles. */
-function isTableOf({ bounds: title }: Figure, { bounds, label }: Figure): boolean {
+function isTableOf({ bounds: title }: SketchFigure, { bounds, label }: SketchFigure): boolean {
   const isFlush = Math.abs(title.x - bounds.x) + Math.abs(title.width - bounds.width) <= 10;
   return isFlush && title.y < bounds.y && gapBetween(title, bounds) <= 4 && areColumns(label.split('\n'));
 }

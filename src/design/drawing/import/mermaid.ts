@@ -2,17 +2,17 @@
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { noteComment } from '../board/notes.ts';
 import { checkComment } from '../reading/checks.ts';
-import type { Shape } from '../reading/flowchart.ts';
+import type { FlowchartShape } from '../reading/flowchart.ts';
 import { writtenLabel } from '../reading/labels.ts';
 import { findHolder } from './containers.ts';
 import { listChecks } from './doubts.ts';
 import { boundingBoxOf, gapBetween } from './geometry.ts';
-import { hasSchemaInside, nameOf, shapeOf, type Graph } from './graph.ts';
+import { hasSchemaInside, nameOf, shapeOf, type ImportedGraph } from './graph.ts';
 import { layOutFigures } from './places.ts';
-import { IMPORT_LIMITS, type SketchArrow, type Figure } from './sketch.ts';
+import { IMPORT_LIMITS, type SketchArrow, type SketchFigure } from './sketch.ts';
 import { meaningOf } from './texts.ts';
 
-const BRACKETS: Readonly<Record<Shape, (label: string) => string>> = {
+const BRACKETS: Readonly<Record<FlowchartShape, (label: string) => string>> = {
   cylinder: (label) => `[(${label})]`,
   diamond: (label) => `{${label}}`,
   pipe: (label) => `@{ shape: h-cyl, label: ${label.startsWith('"') ? label : `"${label}"`} }`,
@@ -34,15 +34,15 @@ const RESERVED =
 /** The notes of one version take no more of the text than this. */
 const MAX_CHARACTERS_OF_NOTES = 12_000;
 
-const fromTheLeft = ({ bounds: a }: Figure, { bounds: b }: Figure): number => a.x - b.x || a.y - b.y;
+const fromTheLeft = ({ bounds: a }: SketchFigure, { bounds: b }: SketchFigure): number => a.x - b.x || a.y - b.y;
 
-export function writeFlowchart(graph: Graph): string {
+export function writeFlowchart(graph: ImportedGraph): string {
   const { boxes, containers, arrows } = graph;
   const figures = [...containers, ...boxes].toSorted(fromTheLeft);
   const notes = selectNotes(graph).toSorted(fromTheLeft);
   const ids = new Map([...assignIds(figures), ...notes.map((note, index) => [note, `note ${index + 1}`] as const)]);
   const contents = groupBy(figures, (figure) => findHolder(figure, containers));
-  const linesIn = (container?: Figure): readonly string[] =>
+  const linesIn = (container?: SketchFigure): readonly string[] =>
     (contents.get(container) ?? []).flatMap((figure) =>
       figure.isFrame
         ? [`subgraph ${ids.get(figure)}[${labelOf(nameOf(figure))}]`, ...linesIn(figure).map(indented), 'end']
@@ -63,7 +63,7 @@ export function writeFlowchart(graph: Graph): string {
 }
 
 /** Picks as many notes as the text has room for, those nearest to the design first. */
-function selectNotes({ boxes, notes }: Graph): readonly Figure[] {
+function selectNotes({ boxes, notes }: ImportedGraph): readonly SketchFigure[] {
   const design = boundingBoxOf(boxes.map(({ bounds }) => bounds));
   const schemas = boxes.filter(hasSchemaInside).map((box) => ({ ...box }));
   let room = MAX_CHARACTERS_OF_NOTES;
@@ -73,7 +73,7 @@ function selectNotes({ boxes, notes }: Graph): readonly Figure[] {
 }
 
 /** What the picture of a box says and Mermaid can't show, where its name alone would make it one server. */
-function saidByPicture({ label, shape, isStack }: Figure): readonly string[] {
+function saidByPicture({ label, shape, isStack }: SketchFigure): readonly string[] {
   const meaning = meaningOf(label);
   if (shape === 'person') return meaning === 'worker' ? ['users'] : [];
   return isStack && (meaning === 'service' || meaning === 'worker') ? ['redundant'] : [];
@@ -82,7 +82,7 @@ function saidByPicture({ label, shape, isStack }: Figure): readonly string[] {
 const indented = (line: string): string => `  ${line}`;
 
 /** The reader takes a class for a hint of the kind, as people take an icon. */
-function boxOf(figure: Figure): string {
+function boxOf(figure: SketchFigure): string {
   const hint = wordFor(figure.shape === 'person' ? 'user' : figure.label === '' ? '' : (figure.icon ?? ''));
   return `${BRACKETS[shapeOf(figure)](labelOf(nameOf(figure)))}${hint && figure.shape !== 'pipe' ? `:::${hint}` : ''}`;
 }
@@ -97,7 +97,7 @@ function labelOf(label: string): string {
   return `"${lines.map((line) => writtenLabel(line, true).slice(1, -1)).join('<br>')}"`;
 }
 
-function assignIds(figures: readonly Figure[]): ReadonlyMap<Figure, string> {
+function assignIds(figures: readonly SketchFigure[]): ReadonlyMap<SketchFigure, string> {
   const taken = new Set<string>();
   return new Map(
     figures.map((figure) => {

@@ -1,7 +1,7 @@
 /** Keeps the arrangement of the original, at the scale at which the whiteboard's boxes don't overlap. */
 import { boundingBoxOf, centerOf, gapBetween, transposed, type Point, type Rect } from './geometry.ts';
 import { nameOf } from './graph.ts';
-import type { Figure } from './sketch.ts';
+import type { SketchFigure } from './sketch.ts';
 
 /** The approximate size of a box on the whiteboard, and the room for an arrow beside it. */
 const BOX = { width: 110, height: 70, gap: 40, lineHeight: 15, lineLength: 15 };
@@ -11,9 +11,12 @@ const SCALE = { least: 0.5, most: 3 };
 const WIDEST_GAP = 130;
 
 /** The top left corner of each box and note. Frames need none, because they fit around their boxes. */
-export function layOutFigures(boxes: readonly Figure[], notes: readonly Figure[]): ReadonlyMap<Figure, Point> {
+export function layOutFigures(
+  boxes: readonly SketchFigure[],
+  notes: readonly SketchFigure[],
+): ReadonlyMap<SketchFigure, Point> {
   const scale = scaleFor(boxes);
-  const scaled = ({ bounds }: Figure, { width, height }: Omit<Rect, 'x' | 'y'>): Rect => {
+  const scaled = ({ bounds }: SketchFigure, { width, height }: Omit<Rect, 'x' | 'y'>): Rect => {
     const { x, y } = centerOf(bounds);
     return { x: x * scale - width / 2, y: y * scale - height / 2, width, height };
   };
@@ -41,7 +44,7 @@ function withoutWideGaps(rects: readonly Rect[]): (x: number) => number {
   return (x) => cuts.reduce((moved, { before, excess }) => (before <= x ? moved - excess : moved), x);
 }
 
-function scaleFor(figures: readonly Figure[]): number {
+function scaleFor(figures: readonly SketchFigure[]): number {
   const boxes = figures.map((figure) => ({ ...centerOf(figure.bounds), height: heightOf(figure) }));
   const needed = boxes.flatMap((one, index) =>
     boxes.slice(0, index).map((other) => {
@@ -52,9 +55,10 @@ function scaleFor(figures: readonly Figure[]): number {
   return Math.min(SCALE.most, Math.max(SCALE.least, ...needed));
 }
 
-const heightOf = (box: Figure): number => BOX.height + BOX.lineHeight * Math.floor(nameOf(box).length / BOX.lineLength);
+const heightOf = (box: SketchFigure): number =>
+  BOX.height + BOX.lineHeight * Math.floor(nameOf(box).length / BOX.lineLength);
 
-function sizeOfNote({ label }: Figure): Omit<Rect, 'x' | 'y'> {
+function sizeOfNote({ label }: SketchFigure): Omit<Rect, 'x' | 'y'> {
   const lengths = label.split('\n').map(({ length }) => length);
   const lines = lengths.reduce((sum, length) => sum + Math.ceil(length / NOTE.lineLength), 0);
   const letters = Math.min(NOTE.lineLength, Math.max(...lengths));

@@ -1,49 +1,52 @@
 /** Decides which figures are components. The others are notes: lists, headings, remarks, schemas and legends. */
 import { shareWithin } from './geometry.ts';
-import { isPicture, isText, type SketchArrow, type Figure } from './sketch.ts';
+import { isPicture, isText, type SketchArrow, type SketchFigure } from './sketch.ts';
 import { areColumns, beginsWithName, hasColumns, isNoteTitle, isProse, isVersionTitle, meaningOf } from './texts.ts';
 import { namesComponent, namesStore, namesUsers } from './texts.ts';
 
-export interface Role {
+export interface FigureRole {
   readonly is: 'box' | 'note';
   /** Whether people should check the role. */
   readonly isGuess: boolean;
 }
 
-const BOX: Role = { is: 'box', isGuess: false };
-const NOTE: Role = { is: 'note', isGuess: false };
-const PERHAPS_BOX: Role = { is: 'box', isGuess: true };
-const PERHAPS_NOTE: Role = { is: 'note', isGuess: true };
+const BOX: FigureRole = { is: 'box', isGuess: false };
+const NOTE: FigureRole = { is: 'note', isGuess: false };
+const PERHAPS_BOX: FigureRole = { is: 'box', isGuess: true };
+const PERHAPS_NOTE: FigureRole = { is: 'note', isGuess: true };
 
 /** The lines of an entity-relationship diagram: crow's feet, or "1:N". */
 const isRelation = (arrow: SketchArrow): boolean =>
   arrow.isRelation === true || /^(?:[01nm*] ?(?::|\.\.|-|to) ?[1nm*]|has (?:many|one)|belongs to)$/i.test(arrow.label);
 
-const isStore = ({ shape, label, icon = '' }: Figure): boolean =>
+const isStore = ({ shape, label, icon = '' }: SketchFigure): boolean =>
   shape === 'cylinder' || namesStore(icon) || namesStore(label);
 
-export function isSchema({ label, shape, isTable }: Figure): boolean {
+export function isSchema({ label, shape, isTable }: SketchFigure): boolean {
   const isListing = isTable === true || hasColumns(label) || areColumns(label.split('\n'));
   return isListing && shape !== 'cylinder' && !namesComponent(label);
 }
 
 /** The role of every figure that is no container. A figure without a role is decoration. */
-export function assignRoles(figures: readonly Figure[], arrows: readonly SketchArrow[]): ReadonlyMap<Figure, Role> {
+export function assignRoles(
+  figures: readonly SketchFigure[],
+  arrows: readonly SketchArrow[],
+): ReadonlyMap<SketchFigure, FigureRole> {
   const ends = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const joinedFrames = [...ends].filter(({ isFrame }) => isFrame);
   const schemas = new Set(figures.filter(isSchema));
   const calls = arrows.filter((arrow) => !isRelation(arrow));
-  const calleesOf = (figure: Figure): readonly Figure[] =>
+  const calleesOf = (figure: SketchFigure): readonly SketchFigure[] =>
     calls.filter(({ from }) => from === figure).map(({ to }) => to);
 
-  const roleOf = (figure: Figure): Role | undefined => {
+  const roleOf = (figure: SketchFigure): FigureRole | undefined => {
     const { label, icon } = figure;
     const own = calls.filter(({ from, to }) => from === figure || to === figure);
     if (label === '' && own.length === 0) return undefined;
     if (schemas.has(figure)) {
       // A table stands for its database if a service calls it, and calls no other store.
       const callers = own.filter(({ to, heads }) => to === figure && heads !== 'none').map(({ from }) => from);
-      const needsIt = (caller: Figure): boolean =>
+      const needsIt = (caller: SketchFigure): boolean =>
         !schemas.has(caller) &&
         !isStore(caller) &&
         !isText(caller) &&
@@ -68,7 +71,7 @@ export function assignRoles(figures: readonly Figure[], arrows: readonly SketchA
 }
 
 /** An arrow between a remark and a box only says what the remark is about. */
-function roleOfJoined(figure: Figure, arrows: readonly SketchArrow[]): Role {
+function roleOfJoined(figure: SketchFigure, arrows: readonly SketchArrow[]): FigureRole {
   const { label } = figure;
   const directed = arrows.filter(({ heads }) => heads !== 'none');
   const isCalled = directed.some(({ to, heads }) => to === figure || heads === 'both');

@@ -1,13 +1,13 @@
 /** What is on a canvas, whichever program drew it, before we know which parts belong together. */
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { Shape } from '../reading/flowchart.ts';
+import type { FlowchartShape } from '../reading/flowchart.ts';
 import { boundingBoxOf, rectAt, type Point, type Rect } from './geometry.ts';
 
 /** A connector whose two ends have been matched with figures. */
 export interface SketchArrow extends Pick<Connector, 'heads' | 'isDashed' | 'label' | 'isLabelGuessed' | 'isRelation'> {
-  readonly from: Figure;
-  readonly to: Figure;
+  readonly from: SketchFigure;
+  readonly to: SketchFigure;
   /** Whether an end may mean another figure. */
   readonly isGuess: boolean;
 }
@@ -15,17 +15,17 @@ export interface SketchArrow extends Pick<Connector, 'heads' | 'isDashed' | 'lab
 export interface Sketch {
   /** The title of the sketch's page, or an empty string. */
   readonly title: string;
-  readonly figures: readonly Figure[];
+  readonly figures: readonly SketchFigure[];
   readonly connectors: readonly Connector[];
   /** Sentences about what was left out or guessed. */
   readonly doubts: readonly string[];
 }
 
-export interface Figure {
+export interface SketchFigure {
   /** The ids by which connectors refer to the figure. It has several ids once it is merged with others. */
   readonly ids: readonly string[];
   /** A note is text without an outline. */
-  readonly shape: Shape;
+  readonly shape: FlowchartShape;
   readonly bounds: Rect;
   /** The label as plain text, with line breaks. */
   readonly label: string;
@@ -132,10 +132,10 @@ export function isStroke({ heads, label, from, to }: Connector): boolean {
   return heads === 'none' && label === '' && (from.id === undefined || to.id === undefined);
 }
 
-export const isText = ({ shape }: Figure): boolean => shape === 'note';
+export const isText = ({ shape }: SketchFigure): boolean => shape === 'note';
 
 /** Whether its shape says what it is. */
-export const isPicture = ({ shape }: Figure): boolean => ['cylinder', 'pipe', 'person'].includes(shape);
+export const isPicture = ({ shape }: SketchFigure): boolean => ['cylinder', 'pipe', 'person'].includes(shape);
 
 /** A text without blank lines and control characters, and no longer than a label that we read. */
 export function normalizeLabel(text: string): string {

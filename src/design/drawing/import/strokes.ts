@@ -1,6 +1,6 @@
 /** Finds the shapes that people draw from several strokes: cylinders, stick figures and outlines. */
 import { groupBy } from '../../../shared/util/group-by.ts';
-import type { Shape } from '../reading/flowchart.ts';
+import type { FlowchartShape } from '../reading/flowchart.ts';
 import {
   boundingBoxOf,
   distance,
@@ -13,7 +13,7 @@ import {
 } from './geometry.ts';
 import { mergeFigures } from './merge.ts';
 import { connectedGroups } from './partition.ts';
-import { extentOf, isStroke, isText, type Connector, type Figure, type Sketch } from './sketch.ts';
+import { extentOf, isStroke, isText, type Connector, type SketchFigure, type Sketch } from './sketch.ts';
 
 /** Strokes that are drawn by hand miss each other by this many pixels. */
 const TOUCH = 10;
@@ -23,15 +23,15 @@ const LARGEST_HEAD = 70;
 
 /** A figure or a stroke. */
 interface Piece {
-  readonly source: Figure | Connector;
-  readonly figure: Figure;
+  readonly source: SketchFigure | Connector;
+  readonly figure: SketchFigure;
   readonly isStroke: boolean;
 }
 
 /** The pieces of the shape that begins with this ellipse, if there is one. */
 type Finder = (ellipse: Piece, pieces: readonly Piece[]) => readonly Piece[] | undefined;
 
-const FINDERS: readonly (readonly [Shape, Finder])[] = [
+const FINDERS: readonly (readonly [FlowchartShape, Finder])[] = [
   ['cylinder', (lid, pieces) => cylinderFrom(lid, pieces, ({ figure }) => figure.bounds)],
   ['pipe', (lid, pieces) => cylinderFrom(lid, pieces, ({ figure }) => transposed(figure.bounds))],
   ['person', stickFigureFrom],
@@ -45,9 +45,9 @@ export function withStrokesAssembled(sketch: Sketch): Sketch {
       .map((figure) => ({ source: figure, figure, isStroke: false })),
     ...strokes.map((stroke) => ({ source: stroke, figure: asFigure(stroke), isStroke: true })),
   ]);
-  const shapes: Figure[] = [];
-  const used = new Set<Figure | Connector>();
-  const assemble = (parts: readonly Piece[], shape: Shape): void => {
+  const shapes: SketchFigure[] = [];
+  const used = new Set<SketchFigure | Connector>();
+  const assemble = (parts: readonly Piece[], shape: FlowchartShape): void => {
     const figures = parts.map(({ figure }) => figure);
     shapes.push({ ...mergeFigures(figures), shape, outline: 'polygon', groups: figures[0]!.groups });
     for (const part of parts) {
@@ -91,7 +91,7 @@ export function withIconStrokes(sketch: Sketch): Sketch {
   };
 }
 
-function asFigure(stroke: Connector): Figure {
+function asFigure(stroke: Connector): SketchFigure {
   return { ids: [stroke.id], shape: 'other', bounds: extentOf(stroke), label: '', groups: stroke.groups };
 }
 

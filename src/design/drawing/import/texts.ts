@@ -1,6 +1,6 @@
 /** Tells the names of components from the other texts on a board: prose, section titles and schemas. */
 import { holdsData, likeliest, type Meaning } from '../reading/senses.ts';
-import { termsIn, type Term } from '../reading/vocabulary.ts';
+import { termsIn, type VocabularyTerm } from '../reading/vocabulary.ts';
 
 const MAX_WORDS = { name: 5, label: 12 };
 const BULLET = /^(?:[-*•·+–>] ?|\d+[.)] )/;
@@ -58,7 +58,7 @@ export const isSectionTitle = (label: string): boolean => isNoteTitle(label) || 
 export const isPathTitle = (label: string): boolean => /\b(?:path|flow)$/i.test(bareTitle(label));
 
 /** The known term that says what the name stands for. People break short names into lines. */
-function findHeadTerm(label: string): Term | undefined {
+function findHeadTerm(label: string): VocabularyTerm | undefined {
   if (!beginsWithName(label)) return undefined;
   const names = wordsIn(label) <= MAX_WORDS.name ? [nameIn(label), label.replaceAll('\n', ' ')] : [nameIn(label)];
   return names

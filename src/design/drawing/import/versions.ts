@@ -2,9 +2,9 @@
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { wordsOf } from '../../../shared/util/words.ts';
 import { boundingBoxOf, gapBetween, nearest, type Rect } from './geometry.ts';
-import { findHolders, nameOf, UNNAMED, type Graph } from './graph.ts';
+import { findHolders, nameOf, UNNAMED, type ImportedGraph } from './graph.ts';
 import { connectedGroups } from './partition.ts';
-import type { Figure } from './sketch.ts';
+import type { SketchFigure } from './sketch.ts';
 import { isNoteTitle, isPathTitle, isProse, isSectionTitle, isVersionTitle, namesUsers, titleOf } from './texts.ts';
 
 /** How far above its part a title may stand, in pixels. */
@@ -12,13 +12,13 @@ const TITLE_REACH = 220;
 
 /** Boxes that arrows join. */
 interface Part {
-  readonly boxes: readonly Figure[];
+  readonly boxes: readonly SketchFigure[];
   readonly bounds: Rect;
-  readonly title: Figure | undefined;
+  readonly title: SketchFigure | undefined;
 }
 
 /** Splits a graph into the versions of its design, from the top left. A graph with one design gives one. */
-export function splitIntoVersions(graph: Graph): readonly Graph[] {
+export function splitIntoVersions(graph: ImportedGraph): readonly ImportedGraph[] {
   const parts = findConnectedParts(graph).toSorted((one, other) => other.boxes.length - one.boxes.length);
   const asides = parts.slice(1).filter(({ title }) => title && isNoteTitle(title.label));
   const versions: Part[][] = [];
@@ -44,7 +44,7 @@ export function splitIntoVersions(graph: Graph): readonly Graph[] {
     }));
 }
 
-function findConnectedParts({ boxes, containers, arrows, notes }: Graph): readonly Part[] {
+function findConnectedParts({ boxes, containers, arrows, notes }: ImportedGraph): readonly Part[] {
   const ends = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const housings = boxes.flatMap((box) =>
     findHolders(box, containers).flatMap((holder) => (ends.has(holder) ? [[holder, box] as const] : [])),
@@ -66,18 +66,22 @@ function findConnectedParts({ boxes, containers, arrows, notes }: Graph): readon
 const isTitle = (label: string): boolean => isSectionTitle(label) || isVersionTitle(label) || isPathTitle(label);
 
 /** Finds the nearest heading above a part, unless a note stands between them, which the heading is then about. */
-function findHeading(bounds: Rect, headings: readonly Figure[], notes: readonly Figure[]): Figure | undefined {
+function findHeading(
+  bounds: Rect,
+  headings: readonly SketchFigure[],
+  notes: readonly SketchFigure[],
+): SketchFigure | undefined {
   const above = headings.filter((heading) => heading.bounds.y < bounds.y + heading.bounds.height);
   const heading = nearest(above, (each) => gapBetween(each.bounds, bounds), TITLE_REACH);
   if (!heading || !isNoteTitle(heading.label)) return heading;
   const gap = gapBetween(heading.bounds, bounds);
-  const isCloser = (note: Figure): boolean =>
+  const isCloser = (note: SketchFigure): boolean =>
     note.bounds.y > heading.bounds.y && gapBetween(note.bounds, heading.bounds) < gap && isProse(note.label);
   return notes.some(isCloser) ? undefined : heading;
 }
 
-const keyOf = (box: Figure): string => wordsOf(titleOf(nameOf(box)).split('(')[0]!).replace(/s$/, '');
-const isUsers = (box: Figure): boolean => box.shape === 'person' || namesUsers(nameOf(box));
+const keyOf = (box: SketchFigure): string => wordsOf(titleOf(nameOf(box)).split('(')[0]!).replace(/s$/, '');
+const isUsers = (box: SketchFigure): boolean => box.shape === 'person' || namesUsers(nameOf(box));
 
 function areRivals(one: Part, other: Part): boolean {
   const titles = [one, other].map(({ title }) => title?.label ?? '');
@@ -94,11 +98,11 @@ function areRivals(one: Part, other: Part): boolean {
  * Narrows a graph to some of its parts. A box that is drawn again in another part of the same design, to save a long
  * arrow, is the same box.
  */
-function withOnly(graph: Graph, parts: readonly Part[]): Graph {
-  const originals = new Map<Figure, Figure>();
+function withOnly(graph: ImportedGraph, parts: readonly Part[]): ImportedGraph {
+  const originals = new Map<SketchFigure, SketchFigure>();
   for (const { boxes } of parts) {
     const known = new Map([...originals.values()].map((box) => [keyOf(box), box]));
-    const isRepeated = (box: Figure): boolean =>
+    const isRepeated = (box: SketchFigure): boolean =>
       boxes.length > 1 &&
       nameOf(box) !== UNNAMED &&
       findHolders(box, graph.containers).every(({ label }) => isTitle(label));
@@ -107,7 +111,7 @@ function withOnly(graph: Graph, parts: readonly Part[]): Graph {
   const boxes = [...new Set(originals.values())];
   const containers = new Set(boxes.flatMap((box) => findHolders(box, graph.containers)));
   for (const container of containers) originals.set(container, container);
-  const kept = <T extends { from: Figure; to: Figure }>(arrows: readonly T[]): readonly T[] =>
+  const kept = <T extends { from: SketchFigure; to: SketchFigure }>(arrows: readonly T[]): readonly T[] =>
     arrows.flatMap((arrow) => {
       const [from, to] = [originals.get(arrow.from), originals.get(arrow.to)];
       return from && to && from !== to ? { ...arrow, from, to } : [];

@@ -4,7 +4,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import type { Design, RequestKind } from '../../run/design.ts';
 import type { Kind } from '../../run/kinds.ts';
 import type { SettingName, Settings } from '../../run/settings.ts';
-import type { Source } from '../reading/source.ts';
+import type { DrawingSource } from '../reading/source.ts';
 import type { Value } from '../reading/values.ts';
 import { distinctionOf } from '../../report/words.ts';
 import type { Clauses } from './mentions.ts';
@@ -27,10 +27,10 @@ export interface RunnableModel extends Drawing {
   /** What the engine runs, with the workload and the changes. */
   readonly design: Design;
   /** The workload is missing while the design has the requests and goals that its drawing states. */
-  readonly workload?: Workload;
+  readonly workload?: QuestionWorkload;
   /** The changes to settings, in the order in which they were made. */
   readonly changes: readonly SettingChange[];
-  readonly source: Source;
+  readonly source: DrawingSource;
 }
 
 /** A drawing that can't run can still have gaps. */
@@ -39,7 +39,7 @@ export interface UnrunnableModel extends Drawing {
   /** What is wrong, where, and what to do. */
   readonly obstacle: string;
   /** The parsed text. It is missing if the text isn't a flowchart. */
-  readonly source?: Source | undefined;
+  readonly source?: DrawingSource | undefined;
 }
 
 export interface Component {
@@ -76,7 +76,7 @@ export interface Connection {
 }
 
 /** A question's operations and goals. They replace those of the drawing. */
-export interface Workload {
+export interface QuestionWorkload {
   readonly operations: readonly Operation[];
   /** The goals, as the question words them. */
   readonly goals: readonly string[];

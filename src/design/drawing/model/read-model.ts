@@ -5,7 +5,7 @@ import type { Comment } from '../reading/comments.ts';
 import { subgraphsAround } from '../reading/flowchart.ts';
 import { interpret, parseAndInterpret, type Interpretation } from '../reading/read-design.ts';
 import type { ArrowReading, BoxReading, Reading } from '../reading/reading.ts';
-import type { Source } from '../reading/source.ts';
+import type { DrawingSource } from '../reading/source.ts';
 import { splitIntoClauses } from './mentions.ts';
 import type { Component, Connection, DesignModel } from './model.ts';
 
@@ -72,7 +72,7 @@ export function roleOf(kind: Kind | undefined): Role {
 
 const BEFORE_DETAILS = /\n|[,:] | ?\(| - /;
 
-function buildComponent(box: BoxReading, reading: Reading, { chart, comments }: Source): Component {
+function buildComponent(box: BoxReading, reading: Reading, { chart, comments }: DrawingSource): Component {
   const { id, kind, isGuess, numbers, product } = box;
   const { label, subgraph } = chart.nodes.get(id)!;
   const own = comments.filter((comment) => comment.about === 'box' && comment.id === id);
@@ -92,7 +92,7 @@ function buildComponent(box: BoxReading, reading: Reading, { chart, comments }: 
   };
 }
 
-function buildConnections(reading: ArrowReading, { chart, comments }: Source): readonly Connection[] {
+function buildConnections(reading: ArrowReading, { chart, comments }: DrawingSource): readonly Connection[] {
   const { from, to, label, arrow, numbers } = reading;
   const own = comments.filter((comment) => comment.about === 'arrow' && comment.from === from && comment.to === to);
   const isShareStated = numbers.some(({ name, isStated }) => name === 'callShare' && isStated);

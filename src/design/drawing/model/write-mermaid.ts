@@ -4,10 +4,10 @@ import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { RequestKind } from '../../run/design.ts';
 import { commentEdits, kindReplacement, settingEdits, type CommentEdits } from '../editing/comment-edits.ts';
 import { stopsOf } from '../reading/comments.ts';
-import { textWithUsers, type Source } from '../reading/source.ts';
+import { textWithUsers, type DrawingSource } from '../reading/source.ts';
 import { formatValue } from '../reading/values.ts';
 import { applyTextEdits, breakBeforeStatement, removal, withLines } from '../editing/text-edits.ts';
-import type { Operation, RunnableModel, Workload } from './model.ts';
+import type { Operation, RunnableModel, QuestionWorkload } from './model.ts';
 
 /** Writes a model as Mermaid text. Reading the result gives the model's design. */
 export function writeMermaid(model: RunnableModel): string {
@@ -34,7 +34,7 @@ export function writeMermaid(model: RunnableModel): string {
   return withLines(applyTextEdits(text, edits), lines, breakBeforeStatement(text, source.chart));
 }
 
-function workloadEdits({ operations, goals }: Workload, source: Source): CommentEdits {
+function workloadEdits({ operations, goals }: QuestionWorkload, source: DrawingSource): CommentEdits {
   const outdated = source.comments.filter(({ about }) => about === 'request' || about === 'goal');
   return {
     edits: outdated.map((comment) => removal(source.text, comment)),
@@ -42,7 +42,7 @@ function workloadEdits({ operations, goals }: Workload, source: Source): Comment
   };
 }
 
-function requestLine({ request, drawnAs }: Operation, source: Source): string {
+function requestLine({ request, drawnAs }: Operation, source: DrawingSource): string {
   const { name, share, writes, charges, size, way } = request;
   const items = [
     `${formatNumber(100 * share)}%`,
@@ -58,7 +58,7 @@ function hopsAsItems(way: RequestKind['way']): readonly string[] {
 }
 
 /** The path of a request in the author's own words. */
-function pathItemsOf(name: string, { comments }: Source): readonly string[] {
+function pathItemsOf(name: string, { comments }: DrawingSource): readonly string[] {
   return comments
     .flatMap((comment) => (comment.about === 'request' && comment.name === name ? comment.items : []))
     .flatMap(({ text }) => (stopsOf(text).length > 1 ? text : []));

@@ -2,13 +2,13 @@
 import { wordsOf } from '../../../shared/util/words.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import type { Arrow } from '../../run/design.ts';
-import { KINDS, type Behavior } from '../../run/kinds.ts';
+import { KINDS, type BoxBehavior } from '../../run/kinds.ts';
 import type { Roles } from './boxes.ts';
-import type { Call } from './call.ts';
+import type { DrawnCall } from './call.ts';
 import { findRedirection, type Guess } from './directions.ts';
 import { FlowchartError, LIMITS, type Edge } from './flowchart.ts';
 import { carriedAtFork, checkOn, isFork, jobAt } from './forks.ts';
-import { Graph, type Way } from './graph.ts';
+import { CallGraph, type ListedPath } from './graph.ts';
 import { guessAbout } from './guesses.ts';
 import { CALLBACK, isOperations, oneLine } from './labels.ts';
 import { tooMany } from './parser.ts';
@@ -51,21 +51,29 @@ const AFTER_A_FAILURE: Guess = {
   remedy: 'If every request goes there, change its label.',
 };
 
-export function interpretEdges(edges: readonly Edge[], roles: Roles, ways: readonly Way[]): readonly Call[] {
+export function interpretEdges(
+  edges: readonly Edge[],
+  roles: Roles,
+  ways: readonly ListedPath[],
+): readonly DrawnCall[] {
   const direct = bridgeEdges(edges, roles);
   const excess = direct[LIMITS.arrows];
   if (excess) throw new FlowchartError(tooMany(LIMITS.arrows, 'arrows between boxes'), excess.link);
   const carrying = direct.filter((edge) => whyLeftOut(edge, direct, roles) === undefined);
-  const graph = new Graph(carrying, roles, ways);
-  return direct.flatMap((edge): readonly Call[] => {
+  const graph = new CallGraph(carrying, roles, ways);
+  return direct.flatMap((edge): readonly DrawnCall[] => {
     const why = whyLeftOut(edge, direct, roles);
     return why === undefined ? callsFor(edge, graph) : [{ edge, why }];
   });
 }
 
 /** A server that no write reaches makes all of its calls for reads, including those that usually only writes make. */
-export function withEventsOfReads(calls: readonly Call[], roles: Roles, written: ReadonlySet<string>): readonly Call[] {
-  const behavior = (id: string): Behavior => KINDS[roles.get(id)!.kind!].behavior;
+export function withEventsOfReads(
+  calls: readonly DrawnCall[],
+  roles: Roles,
+  written: ReadonlySet<string>,
+): readonly DrawnCall[] {
+  const behavior = (id: string): BoxBehavior => KINDS[roles.get(id)!.kind!].behavior;
   // What no request reaches keeps its usual calls.
   const reached = new Set([...roles.keys()].filter((id) => roles.get(id)!.kind === 'users'));
   for (const id of reached) for (const { arrow } of calls) if (arrow?.from === id) reached.add(arrow.to);
@@ -105,7 +113,7 @@ function bridgeEdges(edges: readonly Edge[], roles: Roles): readonly Edge[] {
   });
 }
 
-function callsFor(edge: Edge, graph: Graph): readonly Call[] {
+function callsFor(edge: Edge, graph: CallGraph): readonly DrawnCall[] {
   const ends = [edge.from, edge.to];
   const server = ends.find((id) => graph.behavior(id) === 'server');
   const queue = ends.find((id) => graph.behavior(id) === 'queue');
@@ -128,12 +136,12 @@ function callsFor(edge: Edge, graph: Graph): readonly Call[] {
   });
 }
 
-function handlesFailure({ from, link }: Edge, graph: Graph): boolean {
+function handlesFailure({ from, link }: Edge, graph: CallGraph): boolean {
   const isOneOfSeveral = graph.behavior(from) === 'server' && graph.outOf(from).length > 1;
   return isOneOfSeveral && FAILURE.test(link.label) && !LIST.test(link.label);
 }
 
-function interpretEdge(edge: Edge, graph: Graph): Call {
+function interpretEdge(edge: Edge, graph: CallGraph): DrawnCall {
   const { from, to, link } = edge;
   const words = wordsOf(link.label);
   const isMessage = link.stroke === 'dotted' || UNAWAITED.test(words);
@@ -164,7 +172,7 @@ function interpretEdge(edge: Edge, graph: Graph): Call {
 }
 
 /** Reads also write to a cache, so only a store can be limited to one of the two. */
-function carriedToStore({ from, to, link }: Edge, graph: Graph): Arrow['carries'] {
+function carriedToStore({ from, to, link }: Edge, graph: CallGraph): Arrow['carries'] {
   const words = wordsOf(link.label);
   const isPassedOn = graph.behavior(from) === 'queue' || graph.behavior(from) === 'store';
   if (READS.test(words) === WRITES.test(words) || LIST.test(link.label) || isPassedOn || graph.behavior(to) !== 'store')
@@ -173,7 +181,7 @@ function carriedToStore({ from, to, link }: Edge, graph: Graph): Arrow['carries'
 }
 
 /** Whether a service has somebody notified on the side. A worker, or a service that is there to notify, waits. */
-function isNotification({ from, to, link }: Edge, graph: Graph): boolean {
+function isNotification({ from, to, link }: Edge, graph: CallGraph): boolean {
   const notifies = (id: string): boolean => NOTIFIES.test(wordsOf(graph.label(id)));
   const isAnswering = ['service', 'function', 'connection-server'].includes(graph.kind(from));
   const isConsumer = graph.into(from).every((edge) => graph.behavior(edge.from) === 'queue');
@@ -183,7 +191,7 @@ function isNotification({ from, to, link }: Edge, graph: Graph): boolean {
 }
 
 /** Whether a server hands work to the background. */
-function isJob({ from, to, link }: Edge, graph: Graph): boolean {
+function isJob({ from, to, link }: Edge, graph: CallGraph): boolean {
   const [source, target] = [graph.roles.get(from)!, graph.roles.get(to)!];
   if (graph.behavior(from) !== 'server' || graph.behavior(to) !== 'server') return false;
   if (target.kind === 'transcoder') return source.kind !== 'worker';
@@ -191,7 +199,7 @@ function isJob({ from, to, link }: Edge, graph: Graph): boolean {
 }
 
 /** Whether an outside service reports back later. The arrow or its receiver may say so. */
-function isWebhook({ from, to, link }: Edge, graph: Graph): boolean {
+function isWebhook({ from, to, link }: Edge, graph: CallGraph): boolean {
   return graph.kind(from) === 'outside-service' && CALLBACK.test(wordsOf(`${link.label} ${graph.label(to)}`));
 }
 
@@ -199,7 +207,7 @@ function isWebhook({ from, to, link }: Edge, graph: Graph): boolean {
  * Classifies an arrow between two stores of one kind. PostgreSQL and ClickHouse are both databases, but one isn't a
  * replica of the other.
  */
-function classifyCopying({ from, to, link }: Edge, graph: Graph): 'replication' | 'feed' | 'unsaid' | undefined {
+function classifyCopying({ from, to, link }: Edge, graph: CallGraph): 'replication' | 'feed' | 'unsaid' | undefined {
   if (graph.behavior(from) !== 'store' || graph.kind(from) !== graph.kind(to)) return undefined;
   const words = wordsOf(`${link.label} ${graph.label(to)}`);
   if (COPIES.test(words)) return 'replication';
@@ -209,7 +217,7 @@ function classifyCopying({ from, to, link }: Edge, graph: Graph): 'replication' 
 }
 
 /** A store at the end of a "replication" arrow may be a second primary, so there its own label has to say so. */
-function leadsToReplica({ from, to, link }: Edge, graph: Graph): boolean {
+function leadsToReplica({ from, to, link }: Edge, graph: CallGraph): boolean {
   if (graph.roles.get(from)!.kind !== graph.roles.get(to)!.kind) return false;
   const isCopy = (id: string): boolean => COPIES.test(wordsOf(graph.label(id)));
   if (isCopy(from)) return false;
@@ -217,7 +225,7 @@ function leadsToReplica({ from, to, link }: Edge, graph: Graph): boolean {
   return isCopy(to) || COPIES.test(wordsOf(link.label));
 }
 
-function explainArrow(arrow: Omit<Arrow, 'settings'>, graph: Graph): string {
+function explainArrow(arrow: Omit<Arrow, 'settings'>, graph: CallGraph): string {
   const { from, to, waits, carries, isFeed, isCheck } = arrow;
   if (isCheck) return 'A check. Each request waits for it, and then goes on.';
   if (graph.behavior(to) === 'users') return 'A message to users. Nobody waits for it.';

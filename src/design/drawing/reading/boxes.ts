@@ -7,10 +7,10 @@ import { isDatabase } from './hints/hint.ts';
 import { isOperations } from './labels.ts';
 import { behaviorOf } from './senses.ts';
 import { placeOf } from './subgraphs.ts';
-import { among, ENTRANCES, isSource, buildPlaces, ROUTERS, SERVICES, type Place } from './surroundings.ts';
-import { decideKinds, type Decision, type Drawing } from './weighing.ts';
+import { among, ENTRANCES, isSource, buildPlaces, ROUTERS, SERVICES, type BoxInContext } from './surroundings.ts';
+import { decideKinds, type BoxDecision, type WeighedChart } from './weighing.ts';
 
-export interface Role {
+export interface BoxRole {
   /** The box's kind. It is missing if the box is left out. */
   readonly kind?: Kind | undefined;
   readonly why: string;
@@ -21,7 +21,7 @@ export interface Role {
   readonly takesDeadLetters?: boolean;
 }
 
-export interface PlacedRole extends Role {
+export interface PlacedRole extends BoxRole {
   readonly label: string;
   /** The box's region and zone, which are empty if it has neither. */
   readonly place: string;
@@ -46,14 +46,14 @@ export function isDecision({ id, label, shape }: FlowNode, edges: readonly Edge[
   return /[?？]$/m.test(label) || answers.length >= (shape === 'diamond' ? 1 : 2);
 }
 
-export function assignRoles(drawing: Drawing, comments: readonly Comment[]): Roles {
+export function assignRoles(drawing: WeighedChart, comments: readonly Comment[]): Roles {
   const { chart, stated, beliefs, edges } = drawing;
   const decisions = decideKinds(drawing);
   const all = buildPlaces(chart, edges, new Map([...beliefs, ...decisions]));
   return new Map(
     all.map((box) => {
       const kind = stated.get(box.id);
-      const role: Role = kind
+      const role: BoxRole = kind
         ? { kind: kind === LEFT_OUT ? undefined : kind, why: 'A comment says so.', isGuess: false, isStated: true }
         : (noComponent(box, chart) ?? decideRole(decisions.get(box.id)!, box, all, chart));
       const place = Object.values(placeOf(chart.nodes.get(box.id)!, chart, comments)).join();
@@ -63,7 +63,7 @@ export function assignRoles(drawing: Drawing, comments: readonly Comment[]): Rol
 }
 
 /** Some boxes aren't components, whatever their words say. */
-function noComponent(box: Place, { nodes, edges }: Flowchart): Role | undefined {
+function noComponent(box: BoxInContext, { nodes, edges }: Flowchart): BoxRole | undefined {
   const { id, meaning, arrows } = box;
   if (isDecision(nodes.get(id)!, edges))
     return { why: 'A decision is no component, so requests pass through it.', isGuess: false, passes: true };
@@ -80,8 +80,13 @@ function noComponent(box: Place, { nodes, edges }: Flowchart): Role | undefined 
   };
 }
 
-function decideRole({ meaning, why, isGuess }: Decision, box: Place, all: readonly Place[], chart: Flowchart): Role {
-  const role = (kind: Kind | undefined, more: string): Role => ({ kind, why: `${why} ${more}`, isGuess });
+function decideRole(
+  { meaning, why, isGuess }: BoxDecision,
+  box: BoxInContext,
+  all: readonly BoxInContext[],
+  chart: Flowchart,
+): BoxRole {
+  const role = (kind: Kind | undefined, more: string): BoxRole => ({ kind, why: `${why} ${more}`, isGuess });
   switch (meaning) {
     case 'operations': {
       const loadsDatabase = box.arrows.some(({ to, other }) => to === other.id && isDatabase(other));
@@ -119,14 +124,15 @@ function decideRole({ meaning, why, isGuess }: Decision, box: Place, all: readon
   }
 }
 
-function groupOf({ id }: Place, chart: Flowchart): string {
+function groupOf({ id }: BoxInContext, chart: Flowchart): string {
   return subgraphsAround(chart, chart.nodes.get(id)!.subgraph)[0]?.title ?? '';
 }
 
 /** Whether a frontend says that it runs on devices, or has no data of its own and only people lead to it. */
-function isOnDevice(frontend: Place, chart: Flowchart): boolean {
-  const says = (box: Place, words: RegExp): boolean => words.test(wordsOf(`${box.label} ${groupOf(box, chart)}`));
-  const saysDevice = (box: Place): boolean => says(box, ON_DEVICE) && !says(box, ON_SERVER);
+function isOnDevice(frontend: BoxInContext, chart: Flowchart): boolean {
+  const says = (box: BoxInContext, words: RegExp): boolean =>
+    words.test(wordsOf(`${box.label} ${groupOf(box, chart)}`));
+  const saysDevice = (box: BoxInContext): boolean => says(box, ON_DEVICE) && !says(box, ON_SERVER);
   const { callers, callees } = frontend;
   const isAllThereIs = callees.length === 0 && callers.every(among(['users']));
   if (isAllThereIs || callers.some(among([...ROUTERS, 'cdn', 'network']))) return false;
@@ -134,7 +140,7 @@ function isOnDevice(frontend: Place, chart: Flowchart): boolean {
 
   const before = new Set([frontend]);
   for (const box of before) if (box.meaning === 'frontend') for (const caller of box.callers) before.add(caller);
-  const fits = (box: Place): boolean =>
+  const fits = (box: BoxInContext): boolean =>
     !box.callees.some(among(['cache', 'database', 'key-value-store'])) &&
     (isSource(box) ||
       saysDevice(box) ||

@@ -3,7 +3,7 @@ import type { Arrow } from '../../run/design.ts';
 import type { Guess } from './directions.ts';
 import type { Edge } from './flowchart.ts';
 
-export interface Call {
+export interface DrawnCall {
   readonly edge: Edge;
   /** The arrow for the run. It is missing if the edge is left out. */
   readonly arrow?: Omit<Arrow, 'settings'>;

@@ -1,6 +1,6 @@
 /** What a box says about itself: by its label, its id, its icon, its class, its shape and its subgraph. */
 import { wordsOf } from '../../../shared/util/words.ts';
-import { subgraphsAround, type Flowchart, type FlowNode, type Shape } from './flowchart.ts';
+import { subgraphsAround, type Flowchart, type FlowNode, type FlowchartShape } from './flowchart.ts';
 import { headClue, headWordsOf, IN_NAME, IN_PASSING, labelClues, namesDataProduct, VAGUE, type Clue } from './names.ts';
 import {
   behaviorOf,
@@ -12,7 +12,7 @@ import {
   type Meaning,
   type Senses,
 } from './senses.ts';
-import { termsIn, type Term } from './vocabulary.ts';
+import { termsIn, type VocabularyTerm } from './vocabulary.ts';
 
 /** How much an id, an icon or a class counts if the label says nothing. */
 const BY_ITSELF = 0.7;
@@ -79,16 +79,16 @@ function repeats(id: string, label: string): boolean {
   return id === label || headWordsOf(id) === headWordsOf(label) || isShortForIt;
 }
 
-const isVague = ({ use }: Term): boolean => use === 'last' || use === 'generic';
+const isVague = ({ use }: VocabularyTerm): boolean => use === 'last' || use === 'generic';
 
-const SHAPES: Readonly<Partial<Record<Shape, readonly [what: string, senses: Senses]>>> = {
+const SHAPES: Readonly<Partial<Record<FlowchartShape, readonly [what: string, senses: Senses]>>> = {
   cylinder: ['a cylinder', { database: 7, users: -8, frontend: -8, service: -1.5, worker: -4, network: -4, note: -4 }],
   pipe: ['a pipe', { queue: 5, users: -8 }],
   person: ['a person or a browser', { users: 5 }],
   note: ['text', { note: 20 }],
 };
 
-function shapeClues(shape: Shape, said: Senses): readonly Clue[] {
+function shapeClues(shape: FlowchartShape, said: Senses): readonly Clue[] {
   // People draw queues with double sides, but also modules, so the shape only supports a word.
   if (shape === 'subroutine') {
     const queues = rankSenses(said).filter(([meaning]) => behaviorOf(meaning) === 'queue');

@@ -1,27 +1,28 @@
 /** The comments that are meant for us: settings of boxes and arrows, kinds of requests, and goals. */
+import type { TextSpan } from '../../../shared/util/text-positions.ts';
 import { wordsOf } from '../../../shared/util/words.ts';
 import type { Goal } from '../../run/design.ts';
 import { KINDS, type Kind } from '../../run/kinds.ts';
 import { findFlowBlocks } from './flow-blocks.ts';
-import { LIMITS, type Flowchart, type Span } from './flowchart.ts';
+import { LIMITS, type Flowchart } from './flowchart.ts';
 import { quantityIn } from './quantities.ts';
 import { idiomIn } from './statements.ts';
 import { parsePhrase } from './values.ts';
 
 /** What stands between two commas. */
-export interface Item extends Span {
+export interface Item extends TextSpan {
   readonly text: string;
 }
 
-export type Subject =
+export type CommentSubject =
   | { readonly about: 'box' | 'subgraph'; readonly id: string }
   | { readonly about: 'arrow'; readonly from: string; readonly to: string }
   | { readonly about: 'request' | 'unknown'; readonly name: string }
   | { readonly about: 'goal' };
 
-export type Comment = Span & Subject & { readonly items: readonly Item[] };
+export type Comment = TextSpan & CommentSubject & { readonly items: readonly Item[] };
 
-export type Report = (span: Span, message: string) => void;
+export type ReportCommentProblem = (span: TextSpan, message: string) => void;
 
 const ARROW = /-\.?-?>|→|=+>/;
 
@@ -69,7 +70,7 @@ export function waysIn(comments: readonly Comment[], flowchart: Flowchart): (str
   return items.map(({ text }) => stopsOf(text).map(resolve));
 }
 
-function parseSubject(name: string, { nodes, subgraphs }: Flowchart, resolve: Resolver): Subject {
+function parseSubject(name: string, { nodes, subgraphs }: Flowchart, resolve: Resolver): CommentSubject {
   if (nodes.has(name)) return { about: 'box', id: name };
   if (/^(?:goals?|slo)$/i.test(name)) return { about: 'goal' };
   const request = /^request\s+["“']?(.+?)["”']?$/i.exec(name);
@@ -94,7 +95,7 @@ function parseItems(list: string, offset: number): readonly Item[] {
 }
 
 /** People also write comments for each other, such as `%% api: talks to the old billing system`. */
-function isMeantForUs({ about, ...subject }: Subject, items: readonly Item[]): boolean {
+function isMeantForUs({ about, ...subject }: CommentSubject, items: readonly Item[]): boolean {
   const sets = ({ text }: Item): boolean => parsePhrase(text, [])?.value !== undefined;
   const isIdiom = ({ text }: Item): boolean =>
     (['database', 'queue', 'arrow'] as const).some((each) => idiomIn(text, each));

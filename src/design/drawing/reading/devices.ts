@@ -1,5 +1,5 @@
 /** People and their devices are often drawn as separate boxes. Load comes from the one that makes the calls. */
-import type { Call } from './call.ts';
+import type { DrawnCall } from './call.ts';
 import { assumedNumbers, overrideNumbers, settingsIn } from './numbers.ts';
 import type { BoxReading } from './reading.ts';
 
@@ -7,7 +7,7 @@ import type { BoxReading } from './reading.ts';
  * The boxes, with the users' load on their devices. In `Users --> Browser --> API`, the browser sends the users'
  * requests. They mustn't count twice.
  */
-export function onDevices(boxes: readonly BoxReading[], calls: readonly Call[]): readonly BoxReading[] {
+export function onDevices(boxes: readonly BoxReading[], calls: readonly DrawnCall[]): readonly BoxReading[] {
   const result = new Map(boxes.map((box) => [box.id, box]));
   const isUsers = (id: string): boolean => boxes.some((box) => box.id === id && box.kind === 'users');
   const sends = (id: string): boolean => calls.some(({ arrow }) => arrow?.from === id);

@@ -1,7 +1,7 @@
 /** Who calls whom. People draw calls, answers and the flow of data alike; a design has only calls. */
 import { wordsOf } from '../../../shared/util/words.ts';
 import type { Edge } from './flowchart.ts';
-import type { Graph } from './graph.ts';
+import type { CallGraph } from './graph.ts';
 import { CALLBACK, oneLine } from './labels.ts';
 
 /** What we took an arrow for although nothing says so, and how to say otherwise. */
@@ -37,7 +37,7 @@ const CLAIMS = /\b(?:poll|claim|dequeue|queue|outbox|skip locked)/;
 
 const AGAINST_THE_DATA = 'Turned around: data flows this way, so the call goes the other way.';
 
-export function findRedirection(edge: Edge, graph: Graph): Redirection | undefined {
+export function findRedirection(edge: Edge, graph: CallGraph): Redirection | undefined {
   return asAnswer(edge, graph) ?? asConsumer(edge, graph) ?? asTurned(edge, graph) ?? asNextStage(edge, graph);
 }
 
@@ -47,7 +47,7 @@ const turned = ({ from, to }: Edge, why: string, guess?: Guess): Redirection => 
   guess,
 });
 
-function asAnswer(edge: Edge, graph: Graph): Redirection | undefined {
+function asAnswer(edge: Edge, graph: CallGraph): Redirection | undefined {
   const { from, to, link } = edge;
   const words = wordsOf(link.label);
   const answer = { calls: [], why: 'It is the answer to a call, and every call gets one.' };
@@ -66,14 +66,14 @@ function asAnswer(edge: Edge, graph: Graph): Redirection | undefined {
 }
 
 /** Whether the first of two opposite arrows is the response. */
-function answers({ from, to, link }: Edge, opposite: Edge, graph: Graph): boolean {
+function answers({ from, to, link }: Edge, opposite: Edge, graph: CallGraph): boolean {
   if (graph.holdsData(from) !== graph.holdsData(to) && ![from, to].some((id) => graph.kind(id) === 'cdn'))
     return graph.holdsData(from);
   return graph.depth(from) === graph.depth(to) ? opposite.link.start < link.start : graph.depth(from) > graph.depth(to);
 }
 
 /** What a service sends to the users who call it is their answer, unless it is drawn or labeled as a push. */
-function answersUsers({ from, to, link }: Edge, graph: Graph): boolean {
+function answersUsers({ from, to, link }: Edge, graph: CallGraph): boolean {
   const words = wordsOf(link.label);
   if (graph.outOf(to).length > 0 && ANSWER.test(words)) return true;
   const isPush = link.stroke === 'dotted' || PUSH.test(words) || graph.kind(from) === 'connection-server';
@@ -81,7 +81,7 @@ function answersUsers({ from, to, link }: Edge, graph: Graph): boolean {
 }
 
 /** Whether a chain of calls leads from the caller to the box, with no message or job on the way. */
-function waitsFor(caller: string, box: string, graph: Graph): boolean {
+function waitsFor(caller: string, box: string, graph: CallGraph): boolean {
   const awaited = new Set([caller]);
   const isCall = ({ to, link }: Edge): boolean =>
     link.stroke !== 'dotted' && graph.behavior(to) !== 'queue' && graph.kind(to) !== 'worker';
@@ -91,20 +91,20 @@ function waitsFor(caller: string, box: string, graph: Graph): boolean {
 }
 
 /** Whether an arrow leads to a store that requests reach, from a worker to which nothing else leads. */
-function isLoneWorker({ from, to }: Edge, graph: Graph): boolean {
+function isLoneWorker({ from, to }: Edge, graph: CallGraph): boolean {
   const isAlone = graph.into(from).every((other) => other.from === to);
   return graph.kind(from) === 'worker' && isAlone && graph.behavior(to) === 'store' && graph.isReached(to);
 }
 
 /** Whether such a worker uses the store as its queue, going by the labels or by the way of a request. */
-function takesJobs(edge: Edge, graph: Graph): boolean {
+function takesJobs(edge: Edge, graph: CallGraph): boolean {
   const { from, to, link } = edge;
   const isNamedForIt = /outbox|\bpoll/i.test(graph.label(from)) && graph.kind(to) !== 'search-index';
   return isLoneWorker(edge, graph) && (CLAIMS.test(wordsOf(link.label)) || isNamedForIt || graph.isOnWay(to, from));
 }
 
 /** A consumer is often drawn as the caller of its queue. */
-function asConsumer(edge: Edge, graph: Graph): Redirection | undefined {
+function asConsumer(edge: Edge, graph: CallGraph): Redirection | undefined {
   const { from, to, link } = edge;
   const words = wordsOf(link.label);
   const isWorker = graph.kind(from) === 'worker';
@@ -122,7 +122,7 @@ function asConsumer(edge: Edge, graph: Graph): Redirection | undefined {
   return turned(edge, why, isWorker ? undefined : guess);
 }
 
-function asTurned(edge: Edge, graph: Graph): Redirection | undefined {
+function asTurned(edge: Edge, graph: CallGraph): Redirection | undefined {
   const { from, to, link } = edge;
   const words = wordsOf(link.label);
   const [source, target] = [graph.behavior(from), graph.behavior(to)];
@@ -145,7 +145,7 @@ function asTurned(edge: Edge, graph: Graph): Redirection | undefined {
 }
 
 /** Whether an arrow from a store or a cache shows what the server at its head has asked for. */
-function isRead({ from, to, link }: Edge, graph: Graph): boolean {
+function isRead({ from, to, link }: Edge, graph: CallGraph): boolean {
   if (!graph.pointsTheWay(link)) return graph.depth(to) <= graph.depth(from);
   const isWorker = graph.kind(to) === 'worker';
   const isCalled = graph
@@ -156,7 +156,7 @@ function isRead({ from, to, link }: Edge, graph: Graph): boolean {
 }
 
 /** In `retrieval --> index --> ranking`, the data flows on to a service that the index doesn't know. Nor would a model. */
-function asNextStage(edge: Edge, graph: Graph): Redirection | undefined {
+function asNextStage(edge: Edge, graph: CallGraph): Redirection | undefined {
   const { from, to, link } = edge;
   const words = wordsOf(`${link.label} ${graph.label(to)}`);
   const isFlow =

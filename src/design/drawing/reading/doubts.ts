@@ -2,7 +2,7 @@
 import { listed } from '../../../shared/util/text.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { KINDS, type Kind } from '../../run/kinds.ts';
-import type { Call } from './call.ts';
+import type { DrawnCall } from './call.ts';
 import { LEFT_OUT } from './comments.ts';
 import type { BoxReading } from './reading.ts';
 
@@ -40,7 +40,7 @@ export function alternativesTo(kind: Kind | undefined): readonly (Kind | null)[]
 }
 
 /** A sentence for the boxes that we guessed at, and one for each sort of guess about arrows. */
-export function doubtsAbout(boxes: readonly BoxReading[], calls: readonly Call[]): readonly string[] {
+export function doubtsAbout(boxes: readonly BoxReading[], calls: readonly DrawnCall[]): readonly string[] {
   const guessed = boxes.filter(({ isGuess }) => isGuess);
   const doubts: string[] = [];
   if (guessed[0]) {
@@ -57,7 +57,7 @@ export function doubtsAbout(boxes: readonly BoxReading[], calls: readonly Call[]
   return doubts;
 }
 
-function guessedArrows(boxes: readonly BoxReading[], calls: readonly Call[]): readonly string[] {
+function guessedArrows(boxes: readonly BoxReading[], calls: readonly DrawnCall[]): readonly string[] {
   const names = new Map(boxes.map((box) => [box.id, nameOf(box)]));
   const guessed = calls.filter(({ guess }) => guess);
   return [...groupBy(guessed, ({ guess }) => guess!.takenFor + guess!.remedy).values()].map((same) => {

@@ -6,16 +6,16 @@ import { wordsOf } from '../../../shared/util/words.ts';
 import type { Arrow } from '../../run/design.ts';
 import { KINDS } from '../../run/kinds.ts';
 import type { Edge } from './flowchart.ts';
-import type { Graph } from './graph.ts';
+import type { CallGraph } from './graph.ts';
 import { operationsIn } from './operations.ts';
 
-export const isFork = (id: string, graph: Graph): boolean =>
+export const isFork = (id: string, graph: CallGraph): boolean =>
   KINDS[graph.kind(id)].chooses && graph.behavior(id) !== 'queue';
 
-const nameOf = (id: string, graph: Graph): string => wordsOf(graph.label(id).split('\n')[0]!);
+const nameOf = (id: string, graph: CallGraph): string => wordsOf(graph.label(id).split('\n')[0]!);
 
 /** The other arrows that lead on from the same box. */
-function siblingsOf({ from, to }: Edge, graph: Graph): readonly Edge[] {
+function siblingsOf({ from, to }: Edge, graph: CallGraph): readonly Edge[] {
   return graph.outOf(from).filter((other) => other.to !== to && graph.depth(other.to) >= graph.depth(from));
 }
 
@@ -26,13 +26,13 @@ const SIGNS_IN = /\b(?:o?auth(?:[nz]|entication|orization|orizer)?|identity|keyc
 const OWN_ROUTE = /(?:^|\s)\/\w|log ?in|sign ?(?:in|up)|register/i;
 
 /** Whether its label says that it is a check, or only the name of its box suggests that. */
-export function checkOn(edge: Edge, graph: Graph): 'said' | 'guessed' | undefined {
+export function checkOn(edge: Edge, graph: CallGraph): 'said' | 'guessed' | undefined {
   if (graph.behavior(edge.from) === 'users' || graph.behavior(edge.from) === 'queue') return undefined;
   const check = soundsLikeCheck(edge, graph);
   return check && siblingsOf(edge, graph).some((other) => !soundsLikeCheck(other, graph)) ? check : undefined;
 }
 
-function soundsLikeCheck({ from, to, link }: Edge, graph: Graph): 'said' | 'guessed' | undefined {
+function soundsLikeCheck({ from, to, link }: Edge, graph: CallGraph): 'said' | 'guessed' | undefined {
   const [words, target] = [wordsOf(link.label), wordsOf(graph.label(to))];
   if (OWN_ROUTE.test(link.label)) return undefined;
   if (graph.kind(to) === 'cache' || graph.kind(to) === 'key-value-store') {
@@ -55,7 +55,7 @@ function soundsLikeCheck({ from, to, link }: Edge, graph: Graph): 'said' | 'gues
 }
 
 /** Whether users go there to sign in, which they do far less often than anything else. */
-export function isSignIn(edge: Edge, graph: Graph): boolean {
+export function isSignIn(edge: Edge, graph: CallGraph): boolean {
   const signsIn = ({ to }: Edge): boolean => SIGNS_IN.test(nameOf(to, graph)) && graph.kind(to) !== 'gateway';
   return (
     isFork(edge.from, graph) &&
@@ -70,7 +70,7 @@ const WRITING =
   /^(?:\d+ )?(?:post|put|patch|delete|write|create|update|send|submit|upload|multipart|publish|shorten|place|book|pay|transfer)\b|^writes/;
 
 /** Whether a label names reads or writes, as in "Read service" or "Web server (read)". */
-function sortInLabel(id: string, graph: Graph): Arrow['carries'] {
+function sortInLabel(id: string, graph: CallGraph): Arrow['carries'] {
   const [name = '', ...details] = graph.label(id).split(/[\n(]/).map(wordsOf);
   const parts = [name, ...details.filter((words) => !words.includes(' ')).map((word) => word.replace(/s$/, ''))];
   const [reads, writes] = [/^(?:read|query|redirect)\b/, /^(?:write|command)\b/].map((sort) =>
@@ -79,7 +79,7 @@ function sortInLabel(id: string, graph: Graph): Arrow['carries'] {
   return reads === writes ? undefined : reads ? 'reads' : 'writes';
 }
 
-function inferReadsOrWrites(edge: Edge, graph: Graph): Arrow['carries'] {
+function inferReadsOrWrites(edge: Edge, graph: CallGraph): Arrow['carries'] {
   const { to, link } = edge;
   const operations = operationsIn(link.label);
   const parts = link.label.split(/[,/&+\n]| and /).map(wordsOf);
@@ -99,7 +99,7 @@ function inferReadsOrWrites(edge: Edge, graph: Graph): Arrow['carries'] {
 }
 
 /** Whether a route is only for reads or only for writes. It is for both unless the others have a way of their own. */
-export function carriedAtFork(edge: Edge, graph: Graph): Arrow['carries'] {
+export function carriedAtFork(edge: Edge, graph: CallGraph): Arrow['carries'] {
   const sort = inferReadsOrWrites(edge, graph);
   const takesOthers = (other: Edge): boolean => {
     const its = inferReadsOrWrites(other, graph);
@@ -118,7 +118,7 @@ const OF_A_COPY =
 const STANDS_IN = /fail ?over|fall ?back|standby|backup|canary/i;
 
 /** What the box at its head does, if the box at its tail also leads to boxes that do something else. */
-export function jobAt(edge: Edge, graph: Graph): string | undefined {
+export function jobAt(edge: Edge, graph: CallGraph): string | undefined {
   const routes = [edge, ...siblingsOf(edge, graph)].filter((each) => !checkOn(each, graph));
   const named = ({ to, link }: Edge): string => {
     if (STANDS_IN.test(link.label)) return '';

@@ -1,23 +1,23 @@
 /** The arrows that carry requests, as they are drawn, between boxes whose kinds we know. */
 import { groupBy } from '../../../shared/util/group-by.ts';
-import { KINDS, type Behavior, type Kind } from '../../run/kinds.ts';
+import { KINDS, type BoxBehavior, type Kind } from '../../run/kinds.ts';
 import type { Roles } from './boxes.ts';
-import type { Edge, Link } from './flowchart.ts';
+import type { Edge, FlowchartLink } from './flowchart.ts';
 import { generalKind } from './specialties.ts';
 
 /** The ids of the boxes that a comment lists for a kind of request, in order. */
-export type Way = readonly (string | undefined)[];
+export type ListedPath = readonly (string | undefined)[];
 
-export class Graph {
+export class CallGraph {
   readonly roles: Roles;
-  private readonly ways: readonly Way[];
+  private readonly ways: readonly ListedPath[];
   private readonly leaving: ReadonlyMap<string, readonly Edge[]>;
   private readonly entering: ReadonlyMap<string, readonly Edge[]>;
   private readonly depths = new Map<string, number>();
   /** Whether the whole drawing follows the answers, from the stores to the users. */
   private readonly showsAnswers: boolean;
 
-  constructor(edges: readonly Edge[], roles: Roles, ways: readonly Way[]) {
+  constructor(edges: readonly Edge[], roles: Roles, ways: readonly ListedPath[]) {
     this.ways = ways;
     this.roles = roles;
     this.leaving = groupBy(edges, ({ from }) => from);
@@ -35,7 +35,7 @@ export class Graph {
   }
 
   /** Whether a link's head says who calls whom. */
-  pointsTheWay({ heads }: Link): boolean {
+  pointsTheWay({ heads }: FlowchartLink): boolean {
     return heads === 'one' && !this.showsAnswers;
   }
 
@@ -70,7 +70,7 @@ export class Graph {
     return generalKind(this.roles.get(id)!.kind!);
   }
 
-  behavior(id: string): Behavior {
+  behavior(id: string): BoxBehavior {
     return KINDS[this.kind(id)].behavior;
   }
 

@@ -3,7 +3,7 @@ import { wordsOf } from '../../../shared/util/words.ts';
 import type { Guess } from './directions.ts';
 import type { Edge } from './flowchart.ts';
 import { isFork, isSignIn } from './forks.ts';
-import type { Graph } from './graph.ts';
+import type { CallGraph } from './graph.ts';
 import { PARALLEL } from './label-phrases.ts';
 import { oneLine, withoutNumber } from './labels.ts';
 import { settingsUsedBy } from './statements.ts';
@@ -32,7 +32,7 @@ const SIGN_IN: Guess = {
  * Guesses what an arrow means from the boxes around it.
  * @param isQuestion whether its label asks for something, as "miss" does
  */
-export function guessAbout(edge: Edge, graph: Graph, isQuestion: boolean): Guess | undefined {
+export function guessAbout(edge: Edge, graph: CallGraph, isQuestion: boolean): Guess | undefined {
   const { from, to, link } = edge;
   if (graph.kind(from) === 'cache' && graph.kind(to) === 'service')
     return link.stroke === 'dotted' || isQuestion ? undefined : READ_THROUGH;
@@ -40,10 +40,10 @@ export function guessAbout(edge: Edge, graph: Graph, isQuestion: boolean): Guess
   return graph.behavior(from) === 'server' ? guessAtServer(edge, graph) : undefined;
 }
 
-const besides = ({ from, to }: Edge, graph: Graph): readonly string[] =>
+const besides = ({ from, to }: Edge, graph: CallGraph): readonly string[] =>
   graph.outOf(from).flatMap((other) => (other.to === to ? [] : [other.to]));
 
-function guessAtServer(edge: Edge, graph: Graph): Guess | undefined {
+function guessAtServer(edge: Edge, graph: CallGraph): Guess | undefined {
   const shares = guessOutgoingShares(edge.from, graph);
   const share = shares.get(edge) ?? guessShare(edge, graph);
   if (share === undefined) return undefined;
@@ -62,7 +62,7 @@ function guessAtServer(edge: Edge, graph: Graph): Guess | undefined {
  */
 const knownShares = new WeakMap<readonly Edge[], ReadonlyMap<Edge, number | undefined>>();
 
-function guessOutgoingShares(id: string, graph: Graph): ReadonlyMap<Edge, number | undefined> {
+function guessOutgoingShares(id: string, graph: CallGraph): ReadonlyMap<Edge, number | undefined> {
   const edges = graph.outOf(id);
   if (!knownShares.has(edges)) knownShares.set(edges, new Map(edges.map((edge) => [edge, guessShare(edge, graph)])));
   return knownShares.get(edges)!;
@@ -72,7 +72,7 @@ function guessOutgoingShares(id: string, graph: Graph): ReadonlyMap<Edge, number
  * Guesses the share of requests that make a call. Returns undefined if nothing says that only some make it.
  * Alternatives split the requests between them.
  */
-function guessShare(edge: Edge, graph: Graph): number | undefined {
+function guessShare(edge: Edge, graph: CallGraph): number | undefined {
   const { from, to, link } = edge;
   if (!settingsUsedBy(graph.kind(from)).includes('callShare')) return undefined;
   if (NOW_AND_THEN.test(link.label)) return FEW;
@@ -88,7 +88,7 @@ function guessShare(edge: Edge, graph: Graph): number | undefined {
 
 const oneOf = (count: number): number => Math.ceil(100 / count) / 100;
 
-function isAlternative({ to, link }: Edge, graph: Graph): boolean {
+function isAlternative({ to, link }: Edge, graph: CallGraph): boolean {
   const target = oneLine(graph.label(to));
   const isOptional = graph.behavior(to) === 'server' && OPTIONAL.test(`${link.label} ${target}`);
   return CASE.test(link.label) || isOptional;

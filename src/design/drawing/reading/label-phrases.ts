@@ -8,7 +8,7 @@ import { KINDS, type Kind } from '../../run/kinds.ts';
 import type { SettingName } from '../../run/settings.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { quantityIn } from './quantities.ts';
-import { idiomIn, isStore, settingIn, type Idiom, type Statement, type Subject } from './statements.ts';
+import { idiomIn, isStore, settingIn, type Idiom, type LabelStatement, type PhraseSubject } from './statements.ts';
 import { negationIn } from './values.ts';
 
 /** The digits of `x8`, `×8` and `8x`. */
@@ -20,13 +20,13 @@ export function countedBy(kind: Kind): { readonly name: SettingName; readonly be
   return KINDS[kind].hasPrimary ? { name: 'replicas', besides: 1 } : { name: 'servers', besides: 0 };
 }
 
-function counted(count: number, subject: Subject): Statement | undefined {
+function counted(count: number, subject: PhraseSubject): LabelStatement | undefined {
   if (subject === 'arrow') return undefined;
   const { name, besides } = countedBy(subject);
   return { stated: { [name]: count - besides } };
 }
 
-const isQueue = (subject: Subject): boolean => subject !== 'arrow' && KINDS[subject].behavior === 'queue';
+const isQueue = (subject: PhraseSubject): boolean => subject !== 'arrow' && KINDS[subject].behavior === 'queue';
 
 export const PARALLEL = /\b(?:parallel|fan[- ]?out|scatter[- ]gather)\b/i;
 
@@ -79,14 +79,14 @@ const PLAINLY: Readonly<Partial<Record<SettingName, RegExp>>> = {
   rateLimit: NEVER,
 };
 
-export interface Found<Owner> {
+export interface FoundPhrase<Owner> {
   readonly owner: Owner;
   readonly words: string;
-  readonly statement: Statement;
+  readonly statement: LabelStatement;
 }
 
-export interface Findings<Owner> {
-  readonly found: readonly Found<Owner>[];
+export interface LabelFindings<Owner> {
+  readonly found: readonly FoundPhrase<Owner>[];
   /** The numbers and sizes that belong to no phrase, each with the word that follows a bare count. */
   readonly unused: readonly string[];
 }
@@ -100,10 +100,10 @@ const LONGEST_PHRASE = 6;
  * Finds the phrases of a label that state settings.
  * @param owners what a phrase may be about. The first that accepts it gets it.
  */
-export function phrasesIn<Owner extends { readonly subject: Subject }>(
+export function phrasesIn<Owner extends { readonly subject: PhraseSubject }>(
   label: string,
   owners: readonly Owner[],
-): Findings<Owner> {
+): LabelFindings<Owner> {
   const parts = label
     .replace(new RegExp(`(?:[x×] ?)?(${TIMES.source})(?: ?[x×](?!\\w))?`, 'iu'), ' x $1 ')
     .replace(/\b[x×](?=\d+ (?:shards|partitions))/i, '')
@@ -118,14 +118,14 @@ const isNegated = (text: string): boolean => negationIn(text.toLowerCase().repla
 /** Whether a word negates what follows it. */
 const LEADS = /^(?:no|not|never|without)$/i;
 
-function matchPhrases<Owner extends { readonly subject: Subject }>(
+function matchPhrases<Owner extends { readonly subject: PhraseSubject }>(
   tokens: readonly string[],
   owners: readonly Owner[],
-): Findings<Owner> {
-  const found: Found<Owner>[] = [];
+): LabelFindings<Owner> {
+  const found: FoundPhrase<Owner>[] = [];
   const unused: string[] = [];
   let hasStrayNegation = false;
-  const longestAt = (start: number, prefix: string): readonly [Found<Owner>, number] | undefined => {
+  const longestAt = (start: number, prefix: string): readonly [FoundPhrase<Owner>, number] | undefined => {
     for (let end = Math.min(start + LONGEST_PHRASE, tokens.length); end > start; end--) {
       if (end < tokens.length && LEADS.test(tokens[end - 1]!)) continue;
       const words = prefix + tokens.slice(start, end).join(' ');
@@ -152,7 +152,12 @@ function matchPhrases<Owner extends { readonly subject: Subject }>(
 }
 
 /** @param place what the label stands on @param isAlone whether the phrase is all that stands between two commas */
-function parseStatement(words: string, subject: Subject, place: Subject, isAlone: boolean): Statement | undefined {
+function parseStatement(
+  words: string,
+  subject: PhraseSubject,
+  place: PhraseSubject,
+  isAlone: boolean,
+): LabelStatement | undefined {
   if ((words.match(/\b\d[\d,.]*/g) ?? []).length > 1) return undefined;
   const isOnArrow = place === 'arrow';
   const own = subject === place ? idiomIn(words, subject, isOnArrow ? OF_ARROWS : OF_BOXES) : undefined;

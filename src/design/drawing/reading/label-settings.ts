@@ -1,12 +1,12 @@
 /** Gives what each label says to the box or the arrow that it is about, and keeps the numbers that we can't use. */
 import { KINDS, type Kind } from '../../run/kinds.ts';
 import { SETTINGS, type SettingName } from '../../run/settings.ts';
-import type { Call } from './call.ts';
+import type { DrawnCall } from './call.ts';
 import type { Roles } from './boxes.ts';
 import type { Edge } from './flowchart.ts';
 import { phrasesIn } from './label-phrases.ts';
 import { oneLine } from './labels.ts';
-import type { Said } from './numbers.ts';
+import type { SourcedStatement } from './numbers.ts';
 import { quantityIn } from './quantities.ts';
 import {
   callSettingsUsedBy,
@@ -15,13 +15,13 @@ import {
   isStore,
   namesIn,
   settingIn,
-  type Statement,
-  type Subject,
+  type LabelStatement,
+  type PhraseSubject,
 } from './statements.ts';
 import { formatPhrase, type Value } from './values.ts';
 
 interface Owner {
-  readonly subject: Subject;
+  readonly subject: PhraseSubject;
   /** The id of a box, or the key of an arrow. */
   readonly id: string;
 }
@@ -31,14 +31,14 @@ export const keyOf = ({ from, to }: Pick<Edge, 'from' | 'to'>): string => `${fro
 export class LabelSettings {
   /** Sentences about numbers that we don't use as they are written. */
   readonly notes: string[] = [];
-  private readonly said = new Map<string, Said[]>();
+  private readonly said = new Map<string, SourcedStatement[]>();
   private readonly unused = new Set<string>();
   private readonly roles: Roles;
-  private readonly calls: readonly Call[];
+  private readonly calls: readonly DrawnCall[];
   private readonly weighed: ReadonlySet<string>;
 
   /** @param weighed the labels whose share or rate is that of an operation */
-  constructor(roles: Roles, calls: readonly Call[], weighed: ReadonlySet<string>) {
+  constructor(roles: Roles, calls: readonly DrawnCall[], weighed: ReadonlySet<string>) {
     this.weighed = weighed;
     this.roles = roles;
     this.calls = calls;
@@ -48,7 +48,7 @@ export class LabelSettings {
   }
 
   /** @param id the id of a box, or the key of an arrow */
-  about(id: string): readonly Said[] {
+  about(id: string): readonly SourcedStatement[] {
     return this.said.get(id) ?? [];
   }
 
@@ -84,7 +84,7 @@ export class LabelSettings {
         this.unused.add(`"${words}" in "${oneLine(label)}"`);
   }
 
-  private readArrow({ edge, arrow }: Call): void {
+  private readArrow({ edge, arrow }: DrawnCall): void {
     const { label } = edge.link;
     if (this.roles.get(edge.to)!.takesDeadLetters) return this.addDeadLetters(edge);
     if (!arrow || label === '') return;
@@ -116,13 +116,13 @@ export class LabelSettings {
       if (!isLoad(words)) this.unused.add(`"${words}" on the arrow to "${oneLine(this.roles.get(edge.to)!.label)}"`);
   }
 
-  private isReplication({ arrow }: Pick<Call, 'arrow'>): boolean {
+  private isReplication({ arrow }: Pick<DrawnCall, 'arrow'>): boolean {
     const [from, to] = [arrow!.from, arrow!.to].map((id) => this.owner(id).subject);
     return from === to && isStore(from!) && !arrow!.isFeed;
   }
 
   /** Whether an arrow to a replica is synchronous, if it says so. There, a bare "async" can mean nothing else. */
-  private replicationOn(call: Pick<Call, 'edge' | 'arrow'>): boolean | undefined {
+  private replicationOn(call: Pick<DrawnCall, 'edge' | 'arrow'>): boolean | undefined {
     if (!this.isReplication(call)) return undefined;
     const { label } = call.edge.link;
     const phrase = phrasesIn(label, [{ subject: 'database' }]).found.find(
@@ -139,7 +139,7 @@ export class LabelSettings {
       this.add(id, { stated: { maxDeliveries } }, 'The drawing has a dead-letter queue');
   }
 
-  private add(id: string, statement: Statement, source: string): void {
+  private add(id: string, statement: LabelStatement, source: string): void {
     const stated = Object.entries(statement.stated).flatMap(([name, value]): [string, Value][] => {
       const { least, most } = SETTINGS[name as SettingName];
       if (typeof value === 'boolean' || (value >= least && value <= most)) return [[name, value]];
@@ -156,7 +156,7 @@ export class LabelSettings {
     return { subject: this.roles.get(id)!.kind!, id };
   }
 
-  private leaving(id: string): readonly Call[] {
+  private leaving(id: string): readonly DrawnCall[] {
     return this.calls.filter(({ arrow }) => arrow?.from === id);
   }
 
@@ -166,7 +166,7 @@ export class LabelSettings {
 }
 
 /** "Fallback" at a store usually says that it stands in for a cache, and not that requests can do without it. */
-function isStandIn(words: string, { stated }: Statement, callee: Subject): boolean {
+function isStandIn(words: string, { stated }: LabelStatement, callee: PhraseSubject): boolean {
   return stated.fallback === true && isStore(callee) && !/open/i.test(words);
 }
 

@@ -1,6 +1,6 @@
 /** Labels as people see them: without quotes, markup and icons. */
 import { wordsOf } from '../../../shared/util/words.ts';
-import { LIMITS, type Edge, type Link } from './flowchart.ts';
+import { LIMITS, type Edge, type FlowchartLink } from './flowchart.ts';
 
 const ENTITIES: ReadonlyMap<string, string> = new Map(
   Object.entries({ quot: '"', amp: '&', lt: '<', gt: '>', nbsp: ' ', apos: "'", times: '×' }),
@@ -49,7 +49,7 @@ const TELEMETRY = /^(?:\w+ )?(?:metrics|logs|logging|traces|telemetry)\b/;
 
 /** Whether an arrow is about deploys, monitoring or configuration. Telemetry is load where a box sends nothing else. */
 export function isOperations({ from, link }: Edge, edges: readonly Edge[]): boolean {
-  const isTelemetry = ({ label }: Link): boolean => TELEMETRY.test(wordsOf(label));
+  const isTelemetry = ({ label }: FlowchartLink): boolean => TELEMETRY.test(wordsOf(label));
   if (isTelemetry(link)) return edges.some((other) => other.from === from && !isTelemetry(other.link));
   return OPERATIONS.test(wordsOf(link.label));
 }

@@ -1,6 +1,6 @@
 /** People break a name into lines to fit it into its shape, and also put details on the lines below a name. */
 import { likeliest } from './senses.ts';
-import { termsIn, type Term } from './vocabulary.ts';
+import { termsIn, type VocabularyTerm } from './vocabulary.ts';
 
 const MAX_WORDS = 4;
 const PLAIN_WORDS = /^\p{L}[\p{L} -]*(?: [x×]\d+)?$/u;
@@ -15,9 +15,9 @@ export function unwrapName(label: string): string {
   return label;
 }
 
-const lastTerm = (text: string): Term | undefined => termsIn(text).findLast(({ isLast }) => isLast);
+const lastTerm = (text: string): VocabularyTerm | undefined => termsIn(text).findLast(({ isLast }) => isLast);
 const countWords = (text: string): number => text.split(/ (?![x×]\d)/).length;
-const meansUsers = ({ senses }: Term): boolean => likeliest(senses) === 'users';
+const meansUsers = ({ senses }: VocabularyTerm): boolean => likeliest(senses) === 'users';
 
 function continues(first: string, rest: string): boolean {
   const name = `${first} ${rest}`;

@@ -2,10 +2,10 @@
 import { KINDS } from '../../run/kinds.ts';
 import type { DesignReading, Reading } from './reading.ts';
 import { holdsData } from './senses.ts';
-import type { AddedUsers, Source } from './source.ts';
+import type { AddedUsers, DrawingSource } from './source.ts';
 
 /** The users to add to a drawing; undefined if it has a source of load, or no clear way in. */
-export function missingUsers({ chart }: Source, { isDesign, boxes, arrows }: Reading): AddedUsers | undefined {
+export function missingUsers({ chart }: DrawingSource, { isDesign, boxes, arrows }: Reading): AddedUsers | undefined {
   const isConnected = (id: string): boolean => arrows.some(({ from, to }) => from === id || to === id);
   if (isDesign || boxes.some(({ id, kind }) => kind === 'users' && !isConnected(id))) return undefined;
   const calls = arrows.flatMap(({ arrow }) => arrow ?? []);

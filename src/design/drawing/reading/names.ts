@@ -1,6 +1,6 @@
 /** What the words of a label or an id say, weighed by where they stand. */
 import { behaviorOf, holdsData, likeliest, rankSenses, scaleSenses, type Meaning, type Senses } from './senses.ts';
-import { termsIn, type Term } from './vocabulary.ts';
+import { termsIn, type VocabularyTerm } from './vocabulary.ts';
 
 export interface Clue {
   readonly senses: Senses;
@@ -30,11 +30,12 @@ const SERVER_WITH_MORE =
 const MEMBER =
   /(?:(?:^| )(?:(?:read )?replica(?: set)?|shard|partition|primary|standby|master|slave|leader|follower|node|instance)s?){1,2}(?: (?:x?\d+|[a-z]))? *$/i;
 
-const isDataProduct = ({ use, senses }: Term): boolean => use === 'product' && holdsData(likeliest(senses));
-const counting = (text: string): readonly Term[] => termsIn(text).filter(({ use, isLast }) => use !== 'last' || isLast);
+const isDataProduct = ({ use, senses }: VocabularyTerm): boolean => use === 'product' && holdsData(likeliest(senses));
+const counting = (text: string): readonly VocabularyTerm[] =>
+  termsIn(text).filter(({ use, isLast }) => use !== 'last' || isLast);
 
 /** The terms of a label such as "Orders (PostgreSQL)": first those of its name, then those of each detail. */
-function parseLabelParts(label: string): readonly (readonly Term[])[] {
+function parseLabelParts(label: string): readonly (readonly VocabularyTerm[])[] {
   const [name = '', ...more] = label.replace(SERVER_WITH_MORE, '$1').split(BETWEEN_PARTS, MAX_PARTS);
   const details = more.map(counting);
   // "Cache replicas" are a cache, and a "Primary (Redis)" is Redis.
@@ -45,7 +46,7 @@ function parseLabelParts(label: string): readonly (readonly Term[])[] {
 }
 
 /** Whether a term says what a box is, and not what it holds, as in "User shards" or "Counter shards". */
-function tellsKind(term: Term | undefined): boolean {
+function tellsKind(term: VocabularyTerm | undefined): boolean {
   const [meaning, weight = 0] = rankSenses(term?.senses ?? {})[0] ?? [];
   if (weight < CLEAR) return false;
   if (holdsData(meaning)) return true;
@@ -58,16 +59,16 @@ export const headWordsOf = (label: string): string | undefined => findHeadTerm(p
 export const namesDataProduct = (label: string): boolean => termsIn(label).some(isDataProduct);
 
 /** The term that says what a thing is. In English, that's the last one. */
-function findHeadTerm(terms: readonly Term[]): Term | undefined {
+function findHeadTerm(terms: readonly VocabularyTerm[]): VocabularyTerm | undefined {
   const nouns = terms.filter((term) => term.use !== 'qualifier' && !terms.some((other) => describes(term, other)));
-  const isFrontend = ({ senses, isLast }: Term): boolean => isLast && likeliest(senses) === 'frontend';
-  const decides = (term: Term): boolean =>
+  const isFrontend = ({ senses, isLast }: VocabularyTerm): boolean => isLast && likeliest(senses) === 'frontend';
+  const decides = (term: VocabularyTerm): boolean =>
     term.use !== 'generic' || (isFrontend(term) && !nouns.some(({ use }) => use === 'product'));
   return nouns.findLast(decides) ?? nouns.at(-1);
 }
 
 /** "S3 logs" are named after what they hold, and a "Lambda resizer" after what it does. An "S3 uploader" is code. */
-function describes(word: Term, product: Term): boolean {
+function describes(word: VocabularyTerm, product: VocabularyTerm): boolean {
   if (word.use === 'product' || product.use !== 'product') return false;
   const meaning = likeliest(word.senses);
   // Any store can hold blobs, or group its rows in buckets.
@@ -82,7 +83,7 @@ export function labelClues(label: string): readonly Clue[] {
   const [name = [], ...details] = parseLabelParts(label);
   const head = findHeadTerm(name);
   // A "REST API server" is no more of a service than an "API" is.
-  const isEcho = (term: Term): boolean =>
+  const isEcho = (term: VocabularyTerm): boolean =>
     [term, head!].every(({ use }) => use === 'generic') && likeliest(term.senses) === likeliest(head!.senses);
   const others = name.filter((term) => term !== head && term.use !== 'qualifier' && !isEcho(term));
   // Details mention all sorts of things, so the first of them stands in only for a name that says nothing.
@@ -93,7 +94,7 @@ export function labelClues(label: string): readonly Clue[] {
   const qualifiers = [...name, ...details.flat().filter(({ isFirst }) => isFirst)].filter(
     ({ use }) => use === 'qualifier',
   );
-  const clues = (terms: readonly (Term | undefined)[], factor: number): readonly Clue[] =>
+  const clues = (terms: readonly (VocabularyTerm | undefined)[], factor: number): readonly Clue[] =>
     keepStrongestSenses(terms.filter((term) => term !== undefined)).map((term) => clueIn('label', label, term, factor));
   return [
     ...clues([head], name.at(-1)?.isLast || head?.use === 'product' ? 1 : NOT_LAST),
@@ -109,7 +110,7 @@ export function labelClues(label: string): readonly Clue[] {
 /**
  * Keeps each sense only in the term that gives it the most weight. Three databases in a list count no more than one.
  */
-function keepStrongestSenses(terms: readonly Term[]): readonly Term[] {
+function keepStrongestSenses(terms: readonly VocabularyTerm[]): readonly VocabularyTerm[] {
   return terms.map((term, index) => {
     const isBeaten = ([meaning, weight]: readonly [Meaning, number]): boolean =>
       terms.some(
@@ -125,7 +126,7 @@ export function headClue(place: string, text: string, factor: number): readonly 
   return head ? [clueIn(place, text, head, factor)] : [];
 }
 
-function clueIn(place: string, text: string, { words, senses }: Term, factor: number): Clue {
+function clueIn(place: string, text: string, { words, senses }: VocabularyTerm, factor: number): Clue {
   return { senses: scaleSenses(senses, factor), why: `Its ${place} says "${spellingIn(text, words)}".` };
 }
 

@@ -3,11 +3,11 @@ import { formatNumber } from '../../../shared/util/numbers.ts';
 import { assumptionsOf, type Kind } from '../../run/kinds.ts';
 import type { ServiceName } from '../../run/services.ts';
 import { SETTINGS, type SettingName, type Settings } from '../../run/settings.ts';
-import type { Item, Report } from './comments.ts';
+import type { Item, ReportCommentProblem } from './comments.ts';
 import type { NumberReading } from './reading.ts';
 import { TIMES } from './label-phrases.ts';
 import { quantitiesIn } from './quantities.ts';
-import { idiomIn, namesIn, type Statement, type Subject } from './statements.ts';
+import { idiomIn, namesIn, type LabelStatement, type PhraseSubject } from './statements.ts';
 import { formatPhrase, outOfRange, parsePhrase } from './values.ts';
 
 export function assumedNumbers(kind: Kind, service?: ServiceName): readonly NumberReading[] {
@@ -27,12 +27,12 @@ export function settingsIn(numbers: readonly NumberReading[], assumed: readonly 
 }
 
 /** A statement, and who makes it: `Its label says "x8"`. */
-export interface Said extends Statement {
+export interface SourcedStatement extends LabelStatement {
   readonly source: string;
 }
 
 /** `usual`, changed by what is said. A later statement overrules an earlier one, and a stated number an implied one. */
-export function numbersWith(usual: readonly NumberReading[], said: readonly Said[]): NumberReading[] {
+export function numbersWith(usual: readonly NumberReading[], said: readonly SourcedStatement[]): NumberReading[] {
   const numbersIn = (settings: Partial<Settings>, isStated: boolean, source: string): NumberReading[] =>
     Object.entries(settings).map(([name, value]) => ({ name: name as SettingName, value, isStated, source }));
   const bounds = said
@@ -109,20 +109,20 @@ export function loadIn(label: string, arrows: readonly string[]): readonly Numbe
  */
 export function saidInItems(
   items: readonly Item[],
-  subject: Subject,
+  subject: PhraseSubject,
   usual: readonly NumberReading[],
   owner: string,
-  report: Report,
-): readonly Said[] {
+  report: ReportCommentProblem,
+): readonly SourcedStatement[] {
   const names = usual.map(({ name }) => name);
   const examples = usual.slice(0, 4).map(({ name, value }) => `"${formatPhrase(name, value)}"`);
   const remedy = examples.length > 0 ? ` It takes settings such as ${examples.join(', ')}.` : '';
-  return items.flatMap((item): Said[] => {
+  return items.flatMap((item): SourcedStatement[] => {
     const refuse = (message: string): [] => {
       report(item, message);
       return [];
     };
-    const checked = (statement: Statement): Said[] => {
+    const checked = (statement: LabelStatement): SourcedStatement[] => {
       const [mistake] = Object.entries(statement.stated).flatMap(
         ([name, value]) => outOfRange(name as SettingName, value) ?? [],
       );

@@ -4,12 +4,12 @@ import { hasTerm, wordsOf } from '../../../shared/util/words.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { DEFAULT_REQUESTS, type Arrow, type RequestKind } from '../../run/design.ts';
 import { KINDS, type Kind } from '../../run/kinds.ts';
-import type { Call } from './call.ts';
+import type { DrawnCall } from './call.ts';
 import type { Roles } from './boxes.ts';
 import { quantitiesIn } from './quantities.ts';
 import { generalKind } from './specialties.ts';
 
-export interface Operation {
+export interface DrawnOperation {
   readonly name: string;
   /** The operation's key, which is the same for `GET /api/v1/links/{id}` and `get /links/:code`. */
   readonly key: string;
@@ -19,7 +19,7 @@ export interface Operation {
 const METHOD = '(?:get|post|put|patch|delete)';
 const OPERATION = new RegExp(String.raw`\b((?:${METHOD} ?[/,|] ?)*${METHOD}) (/[^\s,;?()"]*)`, 'gi');
 
-export function operationsIn(label: string): readonly Operation[] {
+export function operationsIn(label: string): readonly DrawnOperation[] {
   return [...label.matchAll(OPERATION)].flatMap(([, methods = '', path = '']) =>
     methods
       .toUpperCase()
@@ -35,7 +35,7 @@ export function operationsIn(label: string): readonly Operation[] {
 /** A drawn arrow that carries requests. */
 interface Route extends Pick<Arrow, 'from' | 'to' | 'carries'> {
   readonly label: string;
-  readonly operations: readonly Operation[];
+  readonly operations: readonly DrawnOperation[];
 }
 
 /** Two of the 20 kinds of requests are kept for the routes that name no operation. */
@@ -56,7 +56,7 @@ export class Operations {
   /** The boxes that route the users' requests. Behind them, `POST /charges` is a call that a service makes. */
   private readonly front: Set<string>;
 
-  constructor(roles: Roles, calls: readonly Call[]) {
+  constructor(roles: Roles, calls: readonly DrawnCall[]) {
     this.roles = roles;
     const routes = calls.flatMap(({ edge: { link }, arrow }): Route[] =>
       arrow && !arrow.isCheck && this.kind(arrow.to) !== 'users'
@@ -150,7 +150,7 @@ export class Operations {
   }
 
   /** The routes in front that an operation takes: those that lead to its own, and from there on the likeliest. */
-  private routesOf(operation: Operation, own: readonly Route[]): readonly Route[] {
+  private routesOf(operation: DrawnOperation, own: readonly Route[]): readonly Route[] {
     const before = new Set(own.map(({ from }) => from).filter((id) => this.front.has(id)));
     for (const id of before)
       for (const box of this.front) if (this.out(box).some(({ to }) => to === id)) before.add(box);

@@ -2,6 +2,7 @@
  * Parses Mermaid's flowcharts in one pass. Mermaid's own parser needs a DOM, weighs megabytes and keeps no positions.
  * Ours accepts a little more, such as parentheses in a label without quotes.
  */
+import type { TextSpan } from '../../../shared/util/text-positions.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import {
@@ -12,10 +13,9 @@ import {
   type Edge,
   type Flowchart,
   type FlowNode,
-  type Link,
-  type Mention,
-  type Shape,
-  type Span,
+  type FlowchartLink,
+  type BoxMention,
+  type FlowchartShape,
   type Subgraph,
 } from './flowchart.ts';
 import { iconsIn, plainText } from './labels.ts';
@@ -65,7 +65,7 @@ const LINK_START = /[xo<]?(--|==|-\.)/y;
 const LINK_ENDS: Readonly<Record<string, RegExp>> = { '--': /--+[-xo>]/g, '==': /==+[=xo>]/g, '-.': /-?\.-[xo>]?/g };
 
 /** Longer openings come first. */
-const BRACKETS: readonly (readonly [open: string, close: RegExp, shape: Shape])[] = [
+const BRACKETS: readonly (readonly [open: string, close: RegExp, shape: FlowchartShape])[] = [
   ['(((', /\)\)\)/y, 'other'],
   ['((', /\)\)/y, 'other'],
   ['([', /\]\)/y, 'other'],
@@ -81,7 +81,7 @@ const BRACKETS: readonly (readonly [open: string, close: RegExp, shape: Shape])[
   ['>', /\]/y, 'other'],
 ];
 
-const NAMED_SHAPES: readonly (readonly [RegExp, Shape])[] = [
+const NAMED_SHAPES: readonly (readonly [RegExp, FlowchartShape])[] = [
   [/^(?:cyl|cylinder|db|database|datastore|disk|lin-cyl|lined-cylinder)$/, 'cylinder'],
   [/^(?:das|h-cyl|horizontal-cylinder)$/, 'pipe'],
   [/^(?:fr-rect|framed-rectangle|subproc(?:ess)?|subroutine)$/, 'subroutine'],
@@ -97,7 +97,7 @@ export class Parser {
   private readonly chains: Chain[] = [];
   private readonly edges: Edge[] = [];
   private readonly directives: Directive[] = [];
-  private readonly comments: Span[] = [];
+  private readonly comments: TextSpan[] = [];
   private readonly subgraphs = new Map<string, Subgraph>();
   private readonly open: (Subgraph & { readonly mentioned: string[] })[] = [];
   /** As in Mermaid, a node belongs to the first subgraph that ends after having mentioned it. */
@@ -107,7 +107,7 @@ export class Parser {
     this.text = text;
   }
 
-  header(): Span | undefined {
+  header(): TextSpan | undefined {
     this.take(FRONT_MATTER);
     this.skipBetweenStatements();
     const start = this.at;
@@ -167,7 +167,7 @@ export class Parser {
 
   private chain(): void {
     const groups = [this.group()];
-    const links: Link[] = [];
+    const links: FlowchartLink[] = [];
     for (let link = this.link(); link; link = this.link()) {
       const sources = groups.at(-1)!;
       this.take(/\s+(?=\S)/y);
@@ -186,13 +186,13 @@ export class Parser {
     this.chains.push({ start: groups[0]![0]!.start, end, groups, links, subgraph: this.open.at(-1)?.id });
   }
 
-  private group(): readonly Mention[] {
+  private group(): readonly BoxMention[] {
     const mentions = [this.mention()];
     while (this.take(/[ \t]*&\s*/y)) mentions.push(this.mention());
     return mentions;
   }
 
-  private mention(): Mention {
+  private mention(): BoxMention {
     const start = this.at;
     const id = this.take(ID)?.[0] ?? this.fail('A box should come here, such as api or api[Order API].');
     if (id.length > LIMITS.line) this.fail('This id is too long. Give the box a short one, and a label.', start);
@@ -205,7 +205,7 @@ export class Parser {
     return { id, start, ...brackets, ...data, className, end: this.at };
   }
 
-  private brackets(): Pick<Mention, 'shape' | 'label'> {
+  private brackets(): Pick<BoxMention, 'shape' | 'label'> {
     const found = BRACKETS.find(([open]) => this.text.startsWith(open, this.at));
     if (!found) return {};
     const [open, close, shape] = found;
@@ -214,7 +214,7 @@ export class Parser {
   }
 
   /** Reads up to the closing bracket, and past it. */
-  private label(close: RegExp, open: string): Span {
+  private label(close: RegExp, open: string): TextSpan {
     const start = this.at;
     this.take(/\s*"[^"]*"/y);
     for (let depth = 0; this.at < this.text.length && depth >= 0; this.at++) {
@@ -226,10 +226,10 @@ export class Parser {
     return this.fail(`This "${open}" is never closed. Close it, or put the label in quotes.`, start - open.length);
   }
 
-  private data(): Pick<Mention, 'shape' | 'label' | 'icon' | 'data'> {
+  private data(): Pick<BoxMention, 'shape' | 'label' | 'icon' | 'data'> {
     const start = this.at;
     const body = this.take(/((?:"[^"]*"|[^"}])*)\}/y)?.[1] ?? this.fail('This "@{" is never closed. Add a "}".');
-    const values = new Map<string, Span>();
+    const values = new Map<string, TextSpan>();
     for (const entry of body.matchAll(/\b(\w+)"?:\s*("[^"]*"|[^,\r\n]*[^,\s])/dg)) {
       const [from, to] = entry.indices![2]!;
       values.set(entry[1]!, { start: start + from, end: start + to });
@@ -244,7 +244,7 @@ export class Parser {
     };
   }
 
-  private link(): Link | undefined {
+  private link(): FlowchartLink | undefined {
     const before = this.at;
     this.take(/\s+/y);
     const start = this.at;
@@ -315,7 +315,7 @@ export class Parser {
     return match ?? undefined;
   }
 
-  private slice(span: Span | undefined): string {
+  private slice(span: TextSpan | undefined): string {
     return span ? this.text.slice(span.start, span.end) : '';
   }
 
@@ -324,7 +324,7 @@ export class Parser {
   }
 }
 
-function headsOf(line: string): Link['heads'] {
+function headsOf(line: string): FlowchartLink['heads'] {
   if (line.endsWith('x')) return 'cross';
   if (!/[o>]$/.test(line)) return 'none';
   return /^[o<]/.test(line) ? 'both' : 'one';

@@ -1,7 +1,7 @@
 /** Products by what they are in a design. One whose name is an everyday word is listed with its maker's: "AWS Glue". */
-import type { Entry } from './senses.ts';
+import type { VocabularyEntry } from './senses.ts';
 
-export const PRODUCTS: readonly Entry[] = [
+export const PRODUCTS: readonly VocabularyEntry[] = [
   // Entry points.
   [
     'product',

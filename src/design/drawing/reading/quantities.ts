@@ -1,20 +1,20 @@
 /** The quantities of a label or a comment, in the units of the engine's settings. */
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { findQuantity } from '../../../shared/util/quantity.ts';
-import type { Unit } from '../../run/settings.ts';
+import type { SettingUnit } from '../../run/settings.ts';
 import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 
 const SIZES = Object.entries({ bytes: 1, KB: 1e3, MB: 1e6, GB: 1e9, TB: 1e12, PB: 1e15 });
 
-export interface Quantity {
+export interface LabelQuantity {
   readonly amount: number;
-  readonly unit: Exclude<Unit, 'switch'>;
+  readonly unit: Exclude<SettingUnit, 'switch'>;
   /** The text around the quantity, in lower case. */
   readonly rest: string;
 }
 
 /** The first number in a text, with its unit. */
-export function quantityIn(text: string): Quantity | undefined {
+export function quantityIn(text: string): LabelQuantity | undefined {
   const lower = text.toLowerCase().replace(/\s+/g, ' ');
   const quantity = findQuantity(lower);
   if (!quantity) return undefined;
@@ -23,7 +23,7 @@ export function quantityIn(text: string): Quantity | undefined {
   return { amount: dimension === 'duration' ? Math.round(amount * SECOND) : amount, unit: dimension, rest };
 }
 
-export function formatQuantity(amount: number, unit: Quantity['unit']): string {
+export function formatQuantity(amount: number, unit: LabelQuantity['unit']): string {
   switch (unit) {
     case 'share':
       return `${formatNumber(amount * 100)}%`;
@@ -41,6 +41,6 @@ export function formatQuantity(amount: number, unit: Quantity['unit']): string {
 }
 
 /** The first number of each part of a label. */
-export function quantitiesIn(label: string): readonly Quantity[] {
+export function quantitiesIn(label: string): readonly LabelQuantity[] {
   return label.split(/\n|[()]|, /).flatMap((part) => quantityIn(part) ?? []);
 }

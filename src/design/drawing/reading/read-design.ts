@@ -1,17 +1,26 @@
 /** Reads a Mermaid flowchart as a design, and says how it read each part. */
+import type { TextSpan } from '../../../shared/util/text-positions.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Arrow, Box, Design } from '../../run/design.ts';
 import { KINDS, type Kind } from '../../run/kinds.ts';
 import type { SettingName } from '../../run/settings.ts';
-import type { Call } from './call.ts';
+import type { DrawnCall } from './call.ts';
 import { interpretEdges, withEventsOfReads } from './arrows.ts';
-import { assignRoles, type Role, type Roles } from './boxes.ts';
+import { assignRoles, type BoxRole, type Roles } from './boxes.ts';
 import { checksIn, isUnconfirmedImport } from './checks.ts';
-import { kindNamed, createResolver, stopsOf, type Comment, type Item, type Report, waysIn } from './comments.ts';
+import {
+  kindNamed,
+  createResolver,
+  stopsOf,
+  type Comment,
+  type Item,
+  type ReportCommentProblem,
+  waysIn,
+} from './comments.ts';
 import { onDevices } from './devices.ts';
 import { doubtsAbout } from './doubts.ts';
-import { FlowchartError, type Edge, type Flowchart, type FlowNode, type Span } from './flowchart.ts';
+import { FlowchartError, type Edge, type Flowchart, type FlowNode } from './flowchart.ts';
 import { phrasesIn } from './label-phrases.ts';
 import { keyOf, LabelSettings } from './label-settings.ts';
 import { isOperations, oneLine } from './labels.ts';
@@ -27,11 +36,11 @@ import {
   settingsIn,
 } from './numbers.ts';
 import { Operations } from './operations.ts';
-import type { ArrowReading, BoxReading, NumberReading, Problem, Reading } from './reading.ts';
+import type { ArrowReading, BoxReading, NumberReading, DrawingProblem, Reading } from './reading.ts';
 import { cacheRecent } from './recent.ts';
 import { goalsIn, noteAboutShares, readRequestKinds } from './requests.ts';
 import { saidOfService, serviceNamed } from './services.ts';
-import { parseSource, textWithUsers, withAddedUsers, type Source } from './source.ts';
+import { parseSource, textWithUsers, withAddedUsers, type DrawingSource } from './source.ts';
 import { specialKind } from './specialties.ts';
 import { callSettingsUsedBy, idiomIn, settingIn } from './statements.ts';
 import { edgesBetweenBoxes, placeOf } from './subgraphs.ts';
@@ -42,7 +51,7 @@ import { beliefsAbout } from './weighing.ts';
 export interface Interpretation {
   readonly reading: Reading;
   /** The parsed text. It is missing if the text isn't a flowchart. */
-  readonly source?: Source;
+  readonly source?: DrawingSource;
 }
 
 export function readDesign(text: string): Reading {
@@ -78,13 +87,13 @@ function interpretText(text: string): Interpretation {
  * Reads a parsed drawing as a design, and adds users if it has none.
  * @throws FlowchartError if it has too many arrows
  */
-export function interpret(drawn: Source): Interpretation {
+export function interpret(drawn: DrawingSource): Interpretation {
   const { reading, source } = withUsersIfMissing(drawn);
   if (!reading.isDesign) return { reading, source };
   return { reading: { ...reading, doubts: [...checksIn(source.text), ...reading.doubts] }, source };
 }
 
-function withUsersIfMissing(source: Source): Required<Interpretation> {
+function withUsersIfMissing(source: DrawingSource): Required<Interpretation> {
   const reading = new Reader(source).reading();
   const users = missingUsers(source, reading);
   if (!users) return { reading, source };
@@ -99,7 +108,7 @@ export function withUsersDrawn(text: string, ids: readonly unknown[]): string {
   return source?.addedUsers && ids.includes(source.addedUsers.id) ? textWithUsers(source) : text;
 }
 
-type Locator = (span: Span) => Omit<Problem, 'message'>;
+type Locator = (span: TextSpan) => Omit<DrawingProblem, 'message'>;
 
 function createLocator(text: string): Locator {
   const starts = [0, ...[...text.matchAll(/\n|\r(?!\n)/g)].map(({ index }) => index + 1)];
@@ -117,12 +126,12 @@ class Reader {
   private readonly loadSources: readonly string[];
   private readonly isImport: boolean;
   private readonly locate: Locator;
-  private readonly problems: Problem[] = [];
-  private readonly report: Report = (span, message) => {
+  private readonly problems: DrawingProblem[] = [];
+  private readonly report: ReportCommentProblem = (span, message) => {
     if (this.problems.length < MAX_PROBLEMS) this.problems.push({ message, ...this.locate(span) });
   };
 
-  constructor({ text, chart, comments, loadSources }: Source) {
+  constructor({ text, chart, comments, loadSources }: DrawingSource) {
     this.chart = chart;
     this.comments = comments;
     this.loadSources = loadSources;
@@ -214,7 +223,7 @@ class Reader {
   }
 
   /** Whether comments say which requests take an arrow, so that we needn't guess. */
-  private settles({ edge, guess }: Call): boolean {
+  private settles({ edge, guess }: DrawnCall): boolean {
     if (!guess) return false;
     const isWay = ({ text }: Item): boolean => stopsOf(text).length > 1;
     const isShare = ({ text }: Item): boolean => parsePhrase(text, ['callShare'])?.name === 'callShare';
@@ -231,7 +240,7 @@ class Reader {
 
   private box(
     { id, label, mentions }: FlowNode,
-    { kind, why, isGuess, isStated }: Role,
+    { kind, why, isGuess, isStated }: BoxRole,
     labels: LabelSettings,
     operations: Operations,
   ): BoxReading {
@@ -259,8 +268,12 @@ class Reader {
   }
 
   /** Several drawn arrows between two boxes become one. */
-  private arrows(calls: readonly Call[], boxes: readonly BoxReading[], labels: LabelSettings): readonly ArrowReading[] {
-    const merged = new Map<Call, Pick<ArrowReading, 'arrow' | 'numbers'>>();
+  private arrows(
+    calls: readonly DrawnCall[],
+    boxes: readonly BoxReading[],
+    labels: LabelSettings,
+  ): readonly ArrowReading[] {
+    const merged = new Map<DrawnCall, Pick<ArrowReading, 'arrow' | 'numbers'>>();
     const carrying = calls.filter(({ arrow }) => arrow);
     for (const same of groupBy(carrying, ({ arrow }) => keyOf(arrow!)).values()) {
       const { carries, isCheck, ...first } = same[0]!.arrow!;

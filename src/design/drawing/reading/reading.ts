@@ -2,7 +2,7 @@
 import type { Arrow, Design } from '../../run/design.ts';
 import type { Kind } from '../../run/kinds.ts';
 import type { SettingName } from '../../run/settings.ts';
-import type { Link } from './flowchart.ts';
+import type { FlowchartLink } from './flowchart.ts';
 
 export type Reading = DesignReading | NoDesign;
 
@@ -18,7 +18,7 @@ export interface NoDesign extends Understood {
   /** What is wrong, where, and what to do. */
   readonly why: string;
   /** The problem of `why` with its position, if it's a mistake at one place in the text. */
-  readonly syntaxError?: Problem;
+  readonly syntaxError?: DrawingProblem;
 }
 
 export interface Understood {
@@ -26,7 +26,7 @@ export interface Understood {
   readonly boxes: readonly BoxReading[];
   readonly arrows: readonly ArrowReading[];
   /** Comments that look meant for us but can't be read, and mistakes of syntax. A design runs without these comments. */
-  readonly problems: readonly Problem[];
+  readonly problems: readonly DrawingProblem[];
 }
 
 export interface BoxReading {
@@ -64,7 +64,7 @@ export interface ArrowReading {
   readonly via?: string;
   readonly label: string;
   /** The arrow's heads. The field is missing for the usual single head. */
-  readonly heads?: Link['heads'];
+  readonly heads?: FlowchartLink['heads'];
   /** The arrow for the run, which may point the other way. It is missing if the drawn arrow is left out. */
   readonly arrow?: Arrow;
   /** A sentence that says what it means, or why it is left out. */
@@ -84,7 +84,7 @@ export interface NumberReading {
   readonly source: string;
 }
 
-export interface Problem {
+export interface DrawingProblem {
   readonly message: string;
   /** The line number, which is zero-based like the columns. */
   readonly line: number;

@@ -1,7 +1,7 @@
 /** The kinds of requests and the goals that comments state, together with the operations on the arrows. */
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { DEFAULT_REQUESTS, type Arrow, type Goal, type RequestKind } from '../../run/design.ts';
-import { parseGoal, stopsOf, type Comment, type Item, type Report, type Resolver } from './comments.ts';
+import { parseGoal, stopsOf, type Comment, type Item, type ReportCommentProblem, type Resolver } from './comments.ts';
 import { formatQuantity, quantityIn } from './quantities.ts';
 
 const MAX_REQUESTS = 20;
@@ -15,7 +15,7 @@ export function readRequestKinds(
   drawn: readonly RequestKind[],
   arrows: readonly Arrow[],
   resolve: Resolver,
-  report: Report,
+  report: ReportCommentProblem,
 ): readonly RequestKind[] {
   const stated = groupBy(
     comments.filter((comment) => comment.about === 'request'),
@@ -97,7 +97,12 @@ function withRemainder(requests: readonly RequestKind[]): readonly RequestKind[]
   return [...requests, { name: 'other reads', share: left, writes: false, charges: false, way: [] }];
 }
 
-function parseWay(item: Item, arrows: readonly Arrow[], resolve: Resolver, report: Report): RequestKind['way'] {
+function parseWay(
+  item: Item,
+  arrows: readonly Arrow[],
+  resolve: Resolver,
+  report: ReportCommentProblem,
+): RequestKind['way'] {
   const names = stopsOf(item.text);
   const way = names.slice(1).map((name, index) => {
     const [from, to] = [names[index]!, name].map(resolve);
@@ -109,7 +114,11 @@ function parseWay(item: Item, arrows: readonly Arrow[], resolve: Resolver, repor
   return [];
 }
 
-export function goalsIn(comments: readonly Comment[], requests: readonly RequestKind[], report: Report): Goal[] {
+export function goalsIn(
+  comments: readonly Comment[],
+  requests: readonly RequestKind[],
+  report: ReportCommentProblem,
+): Goal[] {
   const names = (requests.length > 0 ? requests : DEFAULT_REQUESTS).map(({ name }) => name);
   const items = comments.flatMap((comment) => (comment.about === 'goal' ? comment.items : []));
   const goals = items.flatMap((item) => {

@@ -1,5 +1,5 @@
 /** What a word can say about a box, and how much that counts. */
-import { KINDS, type Behavior, type Kind } from '../../run/kinds.ts';
+import { KINDS, type BoxBehavior, type Kind } from '../../run/kinds.ts';
 
 /**
  * Beside the kinds: a `frontend` runs on a server or on the users' devices, requests pass through the `network`
@@ -21,9 +21,9 @@ export type Use = 'product' | 'telling' | 'last' | 'generic' | 'qualifier';
  * A list of names with their use and senses. In its list, case, spaces, accents and plurals don't matter, and `{a|b} c`
  * stands for `a c, b c`.
  */
-export type Entry = readonly [use: Use, senses: Senses, list: string];
+export type VocabularyEntry = readonly [use: Use, senses: Senses, list: string];
 
-export function behaviorOf(meaning: Meaning | undefined): Behavior | undefined {
+export function behaviorOf(meaning: Meaning | undefined): BoxBehavior | undefined {
   return meaning !== undefined && meaning in KINDS ? KINDS[meaning as Kind].behavior : undefined;
 }
 

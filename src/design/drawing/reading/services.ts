@@ -1,7 +1,7 @@
 /** The managed service that a label names, whose documented limits then apply. */
 import type { Kind } from '../../run/kinds.ts';
 import { FIFO, type ServiceName } from '../../run/services.ts';
-import type { Said } from './numbers.ts';
+import type { SourcedStatement } from './numbers.ts';
 
 /** The patterns that name each service. The first that fits decides. A bare "API Gateway" is anybody's. */
 const NAMES: readonly (readonly [ServiceName, Kind, RegExp])[] = [
@@ -24,9 +24,9 @@ export function serviceNamed(label: string, kind: Kind): ServiceName | undefined
 }
 
 /** What the label of a FIFO queue says about its mode and its message groups. */
-export function saidOfService(label: string, service: ServiceName | undefined): readonly Said[] {
+export function saidOfService(label: string, service: ServiceName | undefined): readonly SourcedStatement[] {
   if (service !== 'SQS FIFO') return [];
-  const said: Said[] = [];
+  const said: SourcedStatement[] = [];
   const group = /\b(?:one|single|1) (?:message )?group\b/i.exec(label);
   if (group) said.push({ stated: { messageGroups: 1 }, source: `Its label says "${group[0]}"` });
   const batches = /(?<!\b(?:no|without) )\bbatch\w*/i.exec(label);

@@ -1,10 +1,10 @@
 /** A parsed flowchart, with what we add to it. Readers and writers work from this, so the text is parsed only once. */
 import { parseComments, type Comment } from './comments.ts';
-import type { Edge, Flowchart, FlowNode, Link } from './flowchart.ts';
+import type { Edge, Flowchart, FlowNode, FlowchartLink } from './flowchart.ts';
 import { unwrapName } from './line-breaks.ts';
 import { parseFlowchart } from './parser.ts';
 
-export interface Source {
+export interface DrawingSource {
   readonly text: string;
   readonly chart: Flowchart;
   readonly comments: readonly Comment[];
@@ -24,7 +24,7 @@ export interface AddedUsers {
  * Parses the text of a design.
  * @throws FlowchartError
  */
-export function parseSource(text: string): Source {
+export function parseSource(text: string): DrawingSource {
   const drawn = parseFlowchart(text);
   const nodes = [...drawn.nodes.values()].map((node) => ({
     ...node,
@@ -35,7 +35,7 @@ export function parseSource(text: string): Source {
   return { text, chart, comments: parseComments(text, chart), loadSources: [] };
 }
 
-export function withAddedUsers(source: Source, addedUsers: AddedUsers): Source {
+export function withAddedUsers(source: DrawingSource, addedUsers: AddedUsers): DrawingSource {
   const { id, entries } = addedUsers;
   const chart = chartWithBox(
     source,
@@ -47,7 +47,7 @@ export function withAddedUsers(source: Source, addedUsers: AddedUsers): Source {
 }
 
 /** The text with a line for the added users, if there are any. */
-export function textWithUsers({ text, addedUsers }: Source): string {
+export function textWithUsers({ text, addedUsers }: DrawingSource): string {
   if (!addedUsers) return text;
   const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
   return `${text.trimEnd()}${lineEnd}  ${addedUsers.id}[Users] --> ${addedUsers.entries.join(' & ')}${lineEnd}`;
@@ -55,13 +55,13 @@ export function textWithUsers({ text, addedUsers }: Source): string {
 
 /** The chart with one more box and its arrows, which aren't in the text. */
 export function chartWithBox(
-  { text, chart }: Source,
+  { text, chart }: DrawingSource,
   { id, label, shape = 'other' }: Pick<FlowNode, 'id' | 'label'> & Partial<Pick<FlowNode, 'shape'>>,
   arrows: readonly Pick<Edge, 'from' | 'to'>[],
 ): Flowchart {
   const atEnd = { start: text.length, end: text.length };
   const node: FlowNode = { id, label, shape, icons: '', classes: [], mentions: [{ id, ...atEnd }] };
-  const link: Link = { ...atEnd, stroke: 'solid', heads: 'one', label: '' };
+  const link: FlowchartLink = { ...atEnd, stroke: 'solid', heads: 'one', label: '' };
   return {
     ...chart,
     nodes: new Map([...chart.nodes, [id, node]]),

@@ -9,7 +9,7 @@ import { MILLISECOND } from '../../../engine/sim/time.ts';
 import { quantityIn } from './quantities.ts';
 import { negationIn, parsePhrase } from './values.ts';
 
-export interface Statement {
+export interface LabelStatement {
   readonly stated: Partial<Settings>;
   /** The minimum values that the phrase implies. A "cluster" has a replica, and another phrase may say how many. */
   readonly least?: Partial<Settings>;
@@ -21,9 +21,9 @@ export interface Statement {
 }
 
 /** What a phrase is about. */
-export type Subject = Kind | 'arrow';
+export type PhraseSubject = Kind | 'arrow';
 
-export function settingsUsedBy(subject: Subject): readonly SettingName[] {
+export function settingsUsedBy(subject: PhraseSubject): readonly SettingName[] {
   return subject === 'arrow' ? CALL_SETTINGS : (Object.keys(KINDS[subject].assumes) as SettingName[]);
 }
 
@@ -38,23 +38,23 @@ export function callSettingsUsedBy(kind: Kind): readonly SettingName[] {
 export interface Idiom {
   /** The idiom's pattern, in lower case, with `#` for a count, `#b` for a size and `#%` for a share. */
   readonly words: RegExp;
-  readonly says: (amount: number, subject: Subject, match: RegExpExecArray) => Statement | undefined;
+  readonly says: (amount: number, subject: PhraseSubject, match: RegExpExecArray) => LabelStatement | undefined;
   /** What the idiom states when it is negated. By default, a negated idiom states nothing. */
-  readonly denies?: (subject: Subject) => Partial<Settings>;
+  readonly denies?: (subject: PhraseSubject) => Partial<Settings>;
 }
 
-export const isStore = (subject: Subject): boolean => subject !== 'arrow' && KINDS[subject].behavior === 'store';
-const keepsCopies = (subject: Subject): boolean => settingsUsedBy(subject).includes('replicas');
-const runsCode = (subject: Subject): boolean => subject !== 'arrow' && KINDS[subject].behavior === 'server';
+export const isStore = (subject: PhraseSubject): boolean => subject !== 'arrow' && KINDS[subject].behavior === 'store';
+const keepsCopies = (subject: PhraseSubject): boolean => settingsUsedBy(subject).includes('replicas');
+const runsCode = (subject: PhraseSubject): boolean => subject !== 'arrow' && KINDS[subject].behavior === 'server';
 
-const alone = (subject: Subject): Partial<Settings> => (keepsCopies(subject) ? { replicas: 0 } : { servers: 1 });
+const alone = (subject: PhraseSubject): Partial<Settings> => (keepsCopies(subject) ? { replicas: 0 } : { servers: 1 });
 
-function redundant(subject: Subject, copies: number, stated: Partial<Settings> = {}): Statement {
+function redundant(subject: PhraseSubject, copies: number, stated: Partial<Settings> = {}): LabelStatement {
   return keepsCopies(subject) ? { stated, least: { replicas: copies } } : { stated, implied: { servers: copies + 1 } };
 }
 
 /** A database in several zones has a synchronous standby, as in RDS. */
-function inZones(subject: Subject, zones: number): Statement {
+function inZones(subject: PhraseSubject, zones: number): LabelStatement {
   const stated = { multiZone: zones > 1 };
   if (zones < 2) return { stated };
   return subject === 'database'
@@ -148,7 +148,7 @@ const IDIOMS: readonly Idiom[] = [
 const PLACEHOLDERS: Readonly<Record<string, string>> = { count: '#', bytes: '#b', share: '#%' };
 
 /** What a phrase states as an idiom; undefined unless it says something about such a subject. */
-export function idiomIn(phrase: string, subject: Subject, idioms = IDIOMS): Statement | undefined {
+export function idiomIn(phrase: string, subject: PhraseSubject, idioms = IDIOMS): LabelStatement | undefined {
   const quantity = quantityIn(phrase);
   if (quantity?.unit === 'count' && !Number.isInteger(quantity.amount)) return undefined;
   const { isNegated, words } = negationIn(
@@ -171,15 +171,18 @@ export function idiomIn(phrase: string, subject: Subject, idioms = IDIOMS): Stat
 }
 
 /** The setting that a phrase states; undefined unless it gives a value to one setting of such a subject. */
-export function settingIn(phrase: string, subject: Subject): Statement | undefined {
+export function settingIn(phrase: string, subject: PhraseSubject): LabelStatement | undefined {
   const { name, value } = parsePhrase(phrase, settingsUsedBy(subject)) ?? {};
   return name && value !== undefined ? acceptedBy(subject, { stated: { [name]: value } }) : undefined;
 }
 
-export const namesIn = ({ stated, least, implied }: Statement): readonly SettingName[] =>
+export const namesIn = ({ stated, least, implied }: LabelStatement): readonly SettingName[] =>
   Object.keys({ ...stated, ...least, ...implied }) as SettingName[];
 
-function acceptedBy(subject: Subject, { stated, least, implied, ...rest }: Statement): Statement | undefined {
+function acceptedBy(
+  subject: PhraseSubject,
+  { stated, least, implied, ...rest }: LabelStatement,
+): LabelStatement | undefined {
   const used: readonly string[] = settingsUsedBy(subject);
   const own = (settings: Partial<Settings> = {}): Partial<Settings> =>
     Object.fromEntries(Object.entries(settings).filter(([name]) => used.includes(name)));

@@ -1,6 +1,6 @@
 /** What the boxes around a box are, and which way the calls between them go. */
 import { wordsOf } from '../../../shared/util/words.ts';
-import { subgraphsAround, type Edge, type Flowchart, type Shape } from './flowchart.ts';
+import { subgraphsAround, type Edge, type Flowchart, type FlowchartShape } from './flowchart.ts';
 import type { Meaning } from './senses.ts';
 
 /** What we take a box for. The meaning is undefined if it says nothing. */
@@ -10,20 +10,20 @@ export interface Belief {
 }
 
 /** A box among the others. */
-export interface Place extends Belief {
+export interface BoxInContext extends Belief {
   readonly id: string;
   readonly label: string;
-  readonly shape: Shape;
+  readonly shape: FlowchartShape;
   /** The words of the box's whole label, and of the first line. */
   readonly words: string;
   readonly name: string;
   /** The words of the titles of all subgraphs around it. */
   readonly within: string;
   /** The boxes that call this one. Responses and monitoring arrows don't count. */
-  readonly callers: readonly Place[];
-  readonly callees: readonly Place[];
+  readonly callers: readonly BoxInContext[];
+  readonly callees: readonly BoxInContext[];
   /** All of the box's arrows in the order of the text, each with the box at the other end. */
-  readonly arrows: readonly (Edge & { readonly other: Place })[];
+  readonly arrows: readonly (Edge & { readonly other: BoxInContext })[];
 }
 
 export type Meanings = readonly (Meaning | undefined)[];
@@ -36,31 +36,31 @@ export const SERVICES: Meanings = ['service', undefined];
 
 export const among =
   (meanings: Meanings) =>
-  ({ meaning }: Place): boolean =>
+  ({ meaning }: BoxInContext): boolean =>
     meanings.includes(meaning);
 
-export const isSource = ({ callers, callees }: Place): boolean => callers.length === 0 && callees.length > 0;
-export const isLeaf = ({ callers, callees }: Place): boolean => callers.length > 0 && callees.length === 0;
+export const isSource = ({ callers, callees }: BoxInContext): boolean => callers.length === 0 && callees.length > 0;
+export const isLeaf = ({ callers, callees }: BoxInContext): boolean => callers.length > 0 && callees.length === 0;
 
 /** Whether something calls it, and all of that is such a box. */
-export const isCalledOnlyBy = ({ callers }: Place, isSuch: (caller: Place) => boolean): boolean =>
+export const isCalledOnlyBy = ({ callers }: BoxInContext, isSuch: (caller: BoxInContext) => boolean): boolean =>
   callers.length > 0 && callers.every(isSuch);
 
 /** Whether it calls nobody, and only boxes behind the entrances call it. */
-export const isEndOfAService = (box: Place): boolean =>
+export const isEndOfAService = (box: BoxInContext): boolean =>
   isLeaf(box) && box.callers.every(among([...SERVICES, 'worker', 'function']));
 
-interface Growing extends Place {
-  readonly callers: Place[];
-  readonly callees: Place[];
-  readonly arrows: Place['arrows'][number][];
+interface Growing extends BoxInContext {
+  readonly callers: BoxInContext[];
+  readonly callees: BoxInContext[];
+  readonly arrows: BoxInContext['arrows'][number][];
 }
 
 export function buildPlaces(
   chart: Flowchart,
   edges: readonly Edge[],
   beliefs: ReadonlyMap<string, Belief>,
-): readonly Place[] {
+): readonly BoxInContext[] {
   const places = new Map(
     [...chart.nodes.values()].map(({ id, label, shape, subgraph }): [string, Growing] => {
       const [words, name] = [wordsOf(label), wordsOf(label.split('\n')[0]!)];
@@ -89,7 +89,7 @@ export function buildPlaces(
   return [...places.values()];
 }
 
-function leadsTo(start: Place, end: Place): boolean {
+function leadsTo(start: BoxInContext, end: BoxInContext): boolean {
   const reached = new Set([start]);
   for (const { callees } of reached) for (const callee of callees) reached.add(callee);
   return reached.has(end);

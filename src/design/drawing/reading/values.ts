@@ -1,7 +1,7 @@
 /** Settings as people write them: `8 servers`, `timeout 1 s`, `no retries`, `hit rate 80%`. */
 import { singular } from '../../../shared/util/text.ts';
 import { SETTINGS, type SettingName } from '../../run/settings.ts';
-import { formatQuantity, quantityIn, type Quantity } from './quantities.ts';
+import { formatQuantity, quantityIn, type LabelQuantity } from './quantities.ts';
 
 export type Value = number | boolean;
 
@@ -117,7 +117,7 @@ export function parsePhrase(phrase: string, preferred: readonly SettingName[]): 
   return phrases.find(({ value }) => value !== undefined) ?? (key === '' ? undefined : phrases[0]);
 }
 
-function amountFor(name: SettingName, { amount, unit }: Quantity): number | undefined {
+function amountFor(name: SettingName, { amount, unit }: LabelQuantity): number | undefined {
   const wanted = SETTINGS[name].unit;
   if (unit === wanted) return unit !== 'count' || Number.isInteger(amount) ? amount : undefined;
   if (unit !== 'count') return undefined;

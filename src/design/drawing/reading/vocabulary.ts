@@ -4,7 +4,7 @@ import { PRODUCTS } from './products.ts';
 import type { Senses, Use } from './senses.ts';
 import { WORDS } from './words.ts';
 
-export interface Term {
+export interface VocabularyTerm {
   readonly use: Use;
   readonly senses: Senses;
   /** The term's text as we matched it, in lower case. */
@@ -15,7 +15,7 @@ export interface Term {
   readonly isLast: boolean;
 }
 
-type Known = Pick<Term, 'use' | 'senses'>;
+type Known = Pick<VocabularyTerm, 'use' | 'senses'>;
 
 /** Chinese, Japanese and Korean words have no spaces between them, so each character is a token. */
 const TOKEN =
@@ -53,9 +53,9 @@ function lookUp(words: string): Known | undefined {
 }
 
 /** The terms that a text begins with, in order. One within another doesn't count: "payment gateway" is no gateway. */
-export function termsIn(text: string): readonly Term[] {
+export function termsIn(text: string): readonly VocabularyTerm[] {
   const tokens = wordsOf(text.slice(0, 200)).match(TOKEN) ?? [];
-  const terms: Term[] = [];
+  const terms: VocabularyTerm[] = [];
   let covered = 0;
   for (const [start, token] of tokens.entries()) {
     for (let end = Math.min(start + MAX_TOKENS, tokens.length); end > Math.max(start, covered); end--) {

@@ -15,9 +15,9 @@ import { OWN_SERVERS } from './hints/servers.ts';
 import type { Clue } from './names.ts';
 import { likeliest, rankSenses, total, type Meaning } from './senses.ts';
 import { generalKind } from './specialties.ts';
-import { buildPlaces, type Belief, type Place } from './surroundings.ts';
+import { buildPlaces, type Belief, type BoxInContext } from './surroundings.ts';
 
-export interface Drawing {
+export interface WeighedChart {
   readonly chart: Flowchart;
   /** The kinds that comments state. */
   readonly stated: ReadonlyMap<string, Kind | typeof LEFT_OUT>;
@@ -26,7 +26,7 @@ export interface Drawing {
   readonly edges: readonly Edge[];
 }
 
-export interface Decision extends Belief {
+export interface BoxDecision extends Belief {
   readonly meaning: Meaning;
   readonly why: string;
   readonly isGuess: boolean;
@@ -41,7 +41,7 @@ const WEAK = 5;
 const CLEAR_LEAD = 1.5;
 
 /** What each box says about itself, or a comment about it. */
-export function beliefsAbout(chart: Flowchart, stated: Drawing['stated']): ReadonlyMap<string, Belief> {
+export function beliefsAbout(chart: Flowchart, stated: WeighedChart['stated']): ReadonlyMap<string, Belief> {
   return new Map(
     [...chart.nodes.values()].map((node): [string, Belief] => {
       const kind = stated.get(node.id);
@@ -56,10 +56,10 @@ export function beliefsAbout(chart: Flowchart, stated: Drawing['stated']): Reado
  * Decides the kind of each box for which no comment states one. Neighbors may not be what they say either, so there is
  * a second round.
  */
-export function decideKinds({ chart, stated, beliefs, edges }: Drawing): ReadonlyMap<string, Decision> {
+export function decideKinds({ chart, stated, beliefs, edges }: WeighedChart): ReadonlyMap<string, BoxDecision> {
   const open = [...chart.nodes.values()].filter(({ id }) => !stated.has(id));
   const clues = new Map(open.map((node) => [node.id, collectClues(node, chart)]));
-  const round = (neighbors: ReadonlyMap<string, Belief>): ReadonlyMap<string, Decision> => {
+  const round = (neighbors: ReadonlyMap<string, Belief>): ReadonlyMap<string, BoxDecision> => {
     const all = buildPlaces(chart, edges, neighbors);
     const boxes = all.filter(({ id }) => clues.has(id)).map((box) => ({ ...box, ...beliefs.get(box.id) }));
     return new Map(boxes.map((box) => [box.id, weigh(box, clues.get(box.id)!, all)]));
@@ -71,7 +71,7 @@ export function decideKinds({ chart, stated, beliefs, edges }: Drawing): Readonl
   return new Map([...second, ...corrected]);
 }
 
-function weigh(box: Place, clues: readonly Clue[], all: readonly Place[]): Decision {
+function weigh(box: BoxInContext, clues: readonly Clue[], all: readonly BoxInContext[]): BoxDecision {
   const hints = HINTS.filter((hint) => hint.of.includes(box.meaning) && hint.applies(box, all));
   const { service = 0, ...weights } = total([...clues, ...hints]);
   const [first, ...others] = rankSenses({

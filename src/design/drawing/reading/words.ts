@@ -1,7 +1,7 @@
 /** The everyday words by which we recognize a box. Those that mean several things leave the decision to the rest. */
-import type { Entry } from './senses.ts';
+import type { VocabularyEntry } from './senses.ts';
 
-export const WORDS: readonly Entry[] = [
+export const WORDS: readonly VocabularyEntry[] = [
   // People and their devices.
   [
     'last',

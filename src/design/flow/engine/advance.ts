@@ -13,13 +13,13 @@ import type { Environment } from './environment.ts';
 import type { StepEvent } from './events.ts';
 import { runCommand, watch } from './keyspace.ts';
 import { nack, publish } from './messages.ts';
-import { ERROR, ROWS, type Failure, type Instruction, type Statement, type StatementStart } from './program.ts';
+import { ERROR, ROWS, type FlowFailure, type Instruction, type SqlStatement, type StatementStart } from './program.ts';
 import { recordCommit } from './replication.ts';
 import { findDeadlock, isFromLockOrder, isFromUpgrades } from './row-locks.ts';
 import { disconnect } from './standby.ts';
 import { Execution } from './statements.ts';
 import { begin, close, commit } from './transactions.ts';
-import { InvalidValue, requireKnown, NotModeled, type Value } from './values.ts';
+import { InvalidValue, requireKnown, NotModeled, type FlowValue } from './values.ts';
 import { addDeliveries, TOUCHED, type Attempt, type Transaction } from './world.ts';
 
 /** After an instruction, the move goes on, is complete, or turns out to be impossible for now. */
@@ -28,7 +28,7 @@ type Progress = 'goes on' | 'moved' | 'blocked';
 const SERVER_ERROR = 500;
 
 /** The failures after which a retry can help. */
-const TRANSIENT: ReadonlySet<Failure> = new Set(['serialization', 'deadlock', 'timeout'] as const);
+const TRANSIENT: ReadonlySet<FlowFailure> = new Set(['serialization', 'deadlock', 'timeout'] as const);
 
 /** Takes the attempt's next step. @returns false if it has to wait, or if the move's fault can't happen there */
 export function advance(env: Environment, attempt: Attempt, fault?: FlowFault): boolean {
@@ -187,7 +187,7 @@ class Turn extends Evaluator {
     return readClock(this.env);
   }
 
-  protected override runRedis(...[call, operands]: Parameters<Evaluator['runRedis']>): Value {
+  protected override runRedis(...[call, operands]: Parameters<Evaluator['runRedis']>): FlowValue {
     const { world } = this.env;
     const before = world.rows;
     const reply = runCommand(this.env, call, operands, this.attempt);
@@ -214,12 +214,12 @@ class Turn extends Evaluator {
   }
 
   /** The attempt notices a failover. If it goes on, it has a new connection, without the old one's transaction. */
-  private loseConnection(error: Failure): Progress {
+  private loseConnection(error: FlowFailure): Progress {
     this.attempt.disconnected = undefined;
     return this.fail(error);
   }
 
-  private run(statement: Statement): Progress {
+  private run(statement: SqlStatement): Progress {
     const { env, attempt } = this;
     const { kind, query } = statement;
     if (attempt.disconnected === query.table.box) return this.loseConnection('disconnected');
@@ -260,7 +260,7 @@ class Turn extends Evaluator {
   }
 
   /** In PostgreSQL, any error dooms the transaction. InnoDB undoes only the statement, except after a deadlock. */
-  private abort(transaction: Transaction, error: Failure): Progress {
+  private abort(transaction: Transaction, error: FlowFailure): Progress {
     const { box, level, isImplicit } = transaction;
     const { isInnoDb } = this.env.program.stores.get(box)!;
     if (isImplicit || !isInnoDb || error === 'deadlock') close(this.attempt, transaction);
@@ -268,7 +268,7 @@ class Turn extends Evaluator {
     return this.fail(error);
   }
 
-  private fail(error: Failure): Progress {
+  private fail(error: FlowFailure): Progress {
     const { env, attempt } = this;
     if (this.event) this.event.interruption = error;
     [attempt.variables[ROWS], attempt.variables[ERROR]] = [0, error];

@@ -1,12 +1,12 @@
 /** The life of an attempt: it starts, answers its client, and ends or crashes. */
 import type { FlowFault } from '../../../shared/contract/flow/flow.ts';
 import type { Environment } from './environment.ts';
-import type { Program, StatementStart } from './program.ts';
+import type { FlowProgram, StatementStart } from './program.ts';
 import { forgetLock } from './replication.ts';
-import { addDeliveries, GONE, isAwaited, type Attempt, type Message, type World } from './world.ts';
+import { addDeliveries, GONE, isAwaited, type Attempt, type QueuedMessage, type World } from './world.ts';
 
 /** The step that an attempt takes next. Between two moves, an attempt is always at the start of a step. */
-export const nextStepOf = ({ operations }: Program, { operation, next }: Attempt): StatementStart =>
+export const nextStepOf = ({ operations }: FlowProgram, { operation, next }: Attempt): StatementStart =>
   operations[operation]!.instructions[next] as StatementStart;
 
 export function start(
@@ -14,7 +14,7 @@ export function start(
   operation: number,
   request: number,
   fault?: FlowFault,
-  message?: Message,
+  message?: QueuedMessage,
 ): Attempt {
   const attempt: Attempt = {
     id: world.started++,

@@ -1,11 +1,11 @@
 /** Searches the runs of a program for damage, and says what the search covered. */
 import type { FlowFault } from '../../../shared/contract/flow/flow.ts';
 import { withAllDurations } from './clock.ts';
-import { Environment, type Coverage } from './environment.ts';
+import { Environment, type FlowCoverage } from './environment.ts';
 import type { FlowEvent } from './events.ts';
 import { eventsTo, Explorer, type Reached } from './explorer.ts';
 import { ordinaryMoves } from './moves.ts';
-import type { Expression, Program, Repair } from './program.ts';
+import type { Expression, FlowProgram, FlowRepair } from './program.ts';
 import { isReducible, Reduction } from './reduction.ts';
 import { fullSearch, reducedSearch, type CheckedState, type Visit } from './search.ts';
 import type { NotModeled } from './values.ts';
@@ -32,7 +32,7 @@ export interface DamageFinding<Damage> {
   /** The damage, unless a refund has already undone it. */
   readonly damage: Damage | undefined;
   /** What repairs the damage later, if anything does. */
-  readonly repair?: Repair | undefined;
+  readonly repair?: FlowRepair | undefined;
   /** Other damage in the same state, which doesn't follow from the first. */
   readonly further?: readonly Damage[];
 }
@@ -63,11 +63,11 @@ export type FlowResult<Damage> = {
   readonly states: number;
   /** The faults that could strike somewhere. */
   readonly applied: ReadonlySet<FlowFault>;
-  readonly coverage: Coverage;
+  readonly coverage: FlowCoverage;
 } & (
   | { readonly verdict: 'safe' }
   /** Only a repair makes the flow right, and the judge allows that. */
-  | { readonly verdict: 'eventually right'; readonly repairs: readonly Repair[] }
+  | { readonly verdict: 'eventually right'; readonly repairs: readonly FlowRepair[] }
   | { readonly verdict: 'unsafe'; readonly counterexample: Counterexample<Damage> }
   /** The search hit its limit. Runs with fewer than `faults` faults were all searched, and are right. */
   | { readonly verdict: 'undecided'; readonly faults: number; readonly gap?: undefined }
@@ -75,7 +75,11 @@ export type FlowResult<Damage> = {
   | { readonly verdict: 'undecided'; readonly gap: NotModeled }
 );
 
-export function checkFlow<Damage>(program: Program, judge: Judge<Damage>, limits = FLOW_LIMITS): FlowResult<Damage> {
+export function checkFlow<Damage>(
+  program: FlowProgram,
+  judge: Judge<Damage>,
+  limits = FLOW_LIMITS,
+): FlowResult<Damage> {
   const run = (states: number, search: (explorer: Explorer) => Iterable<Visit>): FlowResult<Damage> =>
     withAllDurations(program, () => runSearch(program, judge, states, search));
   const inFull = (states: number): FlowResult<Damage> =>
@@ -103,14 +107,14 @@ export function quickSearch(
 }
 
 function runSearch<Damage>(
-  program: Program,
+  program: FlowProgram,
   judge: Judge<Damage>,
   maxStates: number,
   search: (explorer: Explorer) => Iterable<Visit>,
 ): FlowResult<Damage> {
   const explorer = new Explorer(program);
   const { applied, coverage } = explorer;
-  const repaired = new Map<Repair, Counterexample<Damage>>();
+  const repaired = new Map<FlowRepair, Counterexample<Damage>>();
   let { goals } = judge;
   let states = 0;
   let longest: Visit | undefined;
@@ -153,7 +157,7 @@ export function breachAt<Damage>(state: CheckedState, judge: Judge<Damage>): Dam
 const MAX_PLAIN_MOVES = 100;
 
 /** The first request and all that follows from it, with nothing in its way. */
-export function runFirstRequest(program: Program): readonly FlowEvent[] {
+export function runFirstRequest(program: FlowProgram): readonly FlowEvent[] {
   const explorer = new Explorer(program);
   let reached: Reached = { world: firstWorld(program), faults: 0 };
   for (let count = 0; count < MAX_PLAIN_MOVES; count++) {

@@ -3,9 +3,9 @@
  * when the clock leaps, which is the fault "lock expiry".
  */
 import type { Environment } from './environment.ts';
-import type { Program } from './program.ts';
+import type { FlowProgram } from './program.ts';
 import { instant, parseTime } from './times.ts';
-import { NotModeled, type Value } from './values.ts';
+import { NotModeled, type FlowValue } from './values.ts';
 
 /** A longer deadline or TTL outlasts any request and its retries. */
 export const MAX_LEASE_SECONDS = 3_599;
@@ -23,7 +23,7 @@ export function readClock(env: Environment): number {
 }
 
 /** Notes an operand that a run adds to a time or compares with one, so that the clock can leap by that much. */
-export function noteDuration({ durations }: Pick<Program, 'durations'>, value: Value): void {
+export function noteDuration({ durations }: Pick<FlowProgram, 'durations'>, value: FlowValue): void {
   const time = parseTime(value);
   const amount = Math.abs(typeof value === 'number' ? value : (time?.seconds ?? 0));
   // A number such as 30000 has no unit, and may be milliseconds. Whole half hours, such as 7200, are seconds.
@@ -48,7 +48,7 @@ export function leap({ world }: Environment, seconds: number): void {
 }
 
 /** A search learns a flow's durations as it goes, so it's repeated until it has known all of them from its start. */
-export function withAllDurations<Result>({ durations }: Program, search: () => Result): Result {
+export function withAllDurations<Result>({ durations }: FlowProgram, search: () => Result): Result {
   for (;;) {
     const { size } = durations;
     const result = search();

@@ -1,6 +1,6 @@
 /** The types of columns, and what each makes of a value that is stored in it. */
 import { isTime, UNKNOWN_TIME } from './times.ts';
-import { foldCase, InvalidValue, isNumeric, NotModeled, rounded, type Value } from './values.ts';
+import { foldCase, InvalidValue, isNumeric, NotModeled, rounded, type FlowValue } from './values.ts';
 
 export interface ColumnType {
   /** An `opaque` value, such as a UUID or an enum's label, is only tested for equality. */
@@ -26,9 +26,10 @@ export interface ColumnType {
 export const UNTYPED: ColumnType = { kind: 'untyped' };
 
 /** The value by which an index finds and orders a row. */
-export const comparable = ({ isCaseless }: ColumnType, value: Value): Value => (isCaseless ? foldCase(value) : value);
+export const comparable = ({ isCaseless }: ColumnType, value: FlowValue): FlowValue =>
+  isCaseless ? foldCase(value) : value;
 
-const BOOLEANS = new Map<Value, boolean>(
+const BOOLEANS = new Map<FlowValue, boolean>(
   Object.entries({ t: true, true: true, 1: true, f: false, false: false, 0: false }),
 );
 const ISO_TIME = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d)?(?:\.(\d*?)0*)?(?:Z| ?UTC|\+00(?::00)?)?)?$/;
@@ -37,7 +38,7 @@ const ISO_TIME = /^(\d{4}-\d\d-\d\d)(?:[ T](\d\d:\d\d)(:\d\d)?(?:\.(\d*?)0*)?(?:
  * The value as a column of this type holds it.
  * @throws InvalidValue if the server would reject it
  */
-export function coerceToColumn(type: ColumnType, value: Value): Value {
+export function coerceToColumn(type: ColumnType, value: FlowValue): FlowValue {
   if (value === null) return value;
   if (isTime(value)) return type.kind === 'time' && type.length !== undefined ? UNKNOWN_TIME : value;
   switch (type.kind) {
@@ -60,12 +61,12 @@ export function coerceToColumn(type: ColumnType, value: Value): Value {
   }
 }
 
-function invalid(value: Value): never {
+function invalid(value: FlowValue): never {
   throw new InvalidValue(`${value} doesn't fit its type`);
 }
 
 /** A UUID has several spellings. Any other value stands for a UUID of its own. */
-function storedUuid(value: NonNullable<Value>): Value {
+function storedUuid(value: NonNullable<FlowValue>): FlowValue {
   const digits = String(value).replace(/[{}-]/g, '').toLowerCase();
   return /^[\da-f]{32}$/.test(digits) ? digits.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-') : value;
 }
@@ -83,7 +84,7 @@ function storedNumber(
   return result > above && result < below && !isNegativeUnsigned ? result : invalid(number);
 }
 
-function storedText({ length = Infinity }: ColumnType, value: NonNullable<Value>): string {
+function storedText({ length = Infinity }: ColumnType, value: NonNullable<FlowValue>): string {
   if (typeof value !== 'string' && !Number.isInteger(value))
     throw new NotModeled(`each server spells ${value} differently as a text`, 'Write the text itself.');
   const text = String(value);
@@ -93,7 +94,7 @@ function storedText({ length = Infinity }: ColumnType, value: NonNullable<Value>
 }
 
 /** A number serves as a point in time, such as the third night. A date has the `length` 10. */
-function storedTime({ length, scale = Infinity }: ColumnType, value: NonNullable<Value>): Value {
+function storedTime({ length, scale = Infinity }: ColumnType, value: NonNullable<FlowValue>): FlowValue {
   if (typeof value === 'number') return value;
   const [, day, minute = '00:00', second = ':00', fraction = ''] = ISO_TIME.exec(String(value)) ?? [];
   if (fraction.length > scale)

@@ -1,18 +1,18 @@
 /** Types, checks, unique keys and foreign keys, with the locks that a server takes to enforce them. */
 import { comparable, coerceToColumn } from './column-types.ts';
-import type { Found } from './evaluate.ts';
+import type { FoundSlot } from './evaluate.ts';
 import { FUNCTIONS, isFalse } from './functions.ts';
 import { enterIndex, leaveIndexes, lockEntry, numberOfEntry } from './index-locks.ts';
 import { entryOf, pointAt, PRIMARY } from './index-ranges.ts';
 import type { ForeignKey, Index, Table } from './program.ts';
 import type { RowAccess } from './row-access.ts';
 import { locksGaps } from './row-locks.ts';
-import type { Row } from './slots.ts';
-import { compareKnown, NotModeled, type Value } from './values.ts';
-import type { Version } from './world.ts';
+import type { StoredRow } from './slots.ts';
+import { compareKnown, NotModeled, type FlowValue } from './values.ts';
+import type { RowVersion } from './world.ts';
 
 /** The row as the table's types hold it, once it has passed the constraints that concern only itself. */
-export function validateRow(access: RowAccess, table: Table, values: Row): Row {
+export function validateRow(access: RowAccess, table: Table, values: StoredRow): StoredRow {
   const row = values.map((value, column) => coerceToColumn(table.types[column]!, value));
   const isNull = (column: number): boolean => row[column] === null;
   if (table.notNull.some(isNull) || (access.statement.isPlanned && table.key.some(isNull)))
@@ -22,28 +22,28 @@ export function validateRow(access: RowAccess, table: Table, values: Row): Row {
 }
 
 /** Whether MySQL takes this value of an insert as a request for the next ID. */
-export function generatesId({ defaults }: Table, column: number, value: Value): boolean {
+export function generatesId({ defaults }: Table, column: number, value: FlowValue): boolean {
   const otherwise = defaults[column];
   return otherwise?.kind === 'serial' && !otherwise.isImplied && (value === null || value === 0 || value === '0');
 }
 
-export const changes = (columns: readonly number[], before: Row, row: Row): boolean =>
+export const changes = (columns: readonly number[], before: StoredRow, row: StoredRow): boolean =>
   columns.some((column) => row[column] !== before[column]);
 
 /**
  * Whether a row has these values in these columns. Null equals nothing here, so a unique column can have many nulls.
  */
-function agree(table: Table, columns: readonly number[], row: Row | undefined, values: Row): boolean {
+function agree(table: Table, columns: readonly number[], row: StoredRow | undefined, values: StoredRow): boolean {
   return columns.every((column, at) => {
     const [type, one, other] = [table.types[column]!, row?.[column] ?? null, values[at]!];
     return one !== null && other !== null && compareKnown(comparable(type, one), comparable(type, other)) === 0;
   });
 }
 
-const valuesAt = (row: Row, columns: readonly number[]): Row => columns.map((column) => row[column]!);
+const valuesAt = (row: StoredRow, columns: readonly number[]): StoredRow => columns.map((column) => row[column]!);
 
 /** The entries of an index that begin with the same values as this row's. */
-const prefixOf = (table: Table, index: number, row: Row, length: number) =>
+const prefixOf = (table: Table, index: number, row: StoredRow, length: number) =>
   pointAt(table, index, entryOf(table, index, row).slice(0, length));
 
 export interface UniqueKey {
@@ -58,7 +58,12 @@ export function uniqueKeysOf({ key, indexes }: Table): readonly UniqueKey[] {
 }
 
 /** A row's values in an index. Undefined if they can't collide: one is null, or the index is partial and lacks the row. */
-function uniqueValuesOf(access: RowAccess, table: Table, index: number, row: Row | undefined): Row | undefined {
+function uniqueValuesOf(
+  access: RowAccess,
+  table: Table,
+  index: number,
+  row: StoredRow | undefined,
+): StoredRow | undefined {
   const { columns, where, lowered }: Index = table.indexes[index] ?? { columns: table.key, isUnique: true };
   if (!row || columns.some((column) => row[column] === null) || (where && !access.valueAt(row, 0, where)))
     return undefined;
@@ -74,7 +79,7 @@ function uniqueValuesOf(access: RowAccess, table: Table, index: number, row: Row
  * index or a foreign key, so others wait for the entry while the statement waits there.
  * @param before the row that it replaces
  */
-export function claimEntry(access: RowAccess, table: Table, index: number, row: Row, before?: Row): void {
+export function claimEntry(access: RowAccess, table: Table, index: number, row: StoredRow, before?: StoredRow): void {
   const values = uniqueValuesOf(access, table, index, row);
   const claim = values && numberOfEntry(access, table, index, values);
   if (claim !== undefined && access.has(claim, 'claim')) return;
@@ -92,13 +97,13 @@ export function findDuplicateInIndex(
   access: RowAccess,
   table: Table,
   index: number,
-  row: Row,
+  row: StoredRow,
   own: number,
   lock: 'share' | 'update',
-): Found | undefined {
+): FoundSlot | undefined {
   const values = uniqueValuesOf(access, table, index, row);
   if (!values && index !== PRIMARY) return undefined;
-  const collides = (other: Row | undefined): other is Row =>
+  const collides = (other: StoredRow | undefined): other is StoredRow =>
     index === PRIMARY
       ? other !== undefined
       : uniqueValuesOf(access, table, index, other)?.every((value, at) => compareKnown(value, values![at]!) === 0) ===
@@ -111,7 +116,7 @@ export function findDuplicateInIndex(
   // A deleted entry is in the index until it's purged. InnoDB locks the gaps around it, at any level.
   const isDeleted = (slot: number): boolean =>
     collides(program.slots.row(world.rows[slot])) && !collides(access.latest(slot));
-  const isUnpurged = (each: Version): boolean => slots.includes(each.slot) && collides(program.slots.row(each.row));
+  const isUnpurged = (each: RowVersion): boolean => slots.includes(each.slot) && collides(program.slots.row(each.row));
   if (
     access.isInnoDb &&
     index !== PRIMARY &&
@@ -155,7 +160,7 @@ function requireImmediate({ isDeferred, child }: ForeignKey): void {
  * update such a row, but not select it for update. InnoDB's is a shared lock, so two transactions that each add a
  * child and then update the parent deadlock.
  */
-export function lockParents(access: RowAccess, table: Table, row: Row, before?: Row): void {
+export function lockParents(access: RowAccess, table: Table, row: StoredRow, before?: StoredRow): void {
   for (const foreignKey of table.foreignKeys) {
     const { child, columns, parent, referenced } = foreignKey;
     const values = valuesAt(row, columns);
@@ -167,7 +172,7 @@ export function lockParents(access: RowAccess, table: Table, row: Row, before?: 
         'Try this flow on your version.',
       );
     const { level } = access.transaction;
-    const isParent = (each: Row | undefined): boolean => agree(parent, referenced, each, values);
+    const isParent = (each: StoredRow | undefined): boolean => agree(parent, referenced, each, values);
     const { index } = uniqueKeysOf(parent).find((key) => key.columns.every((column) => referenced.includes(column)))!;
     // PostgreSQL's check is a query, so it can't see a parent that is uncommitted, or newer than its snapshot.
     const slot = access.env.program.slots
@@ -190,7 +195,7 @@ export function lockParents(access: RowAccess, table: Table, row: Row, before?: 
 }
 
 /** Deletes a row, and deals with the rows that refer to it. Both servers look for those among the latest ones. */
-export function deleteRow(access: RowAccess, table: Table, { slot, row }: Found): void {
+export function deleteRow(access: RowAccess, table: Table, { slot, row }: FoundSlot): void {
   if (!access.lock(slot, 'update')) return;
   if (access.isInnoDb) leaveIndexes(access, table, row);
   access.write(slot, undefined, true);
@@ -200,7 +205,8 @@ export function deleteRow(access: RowAccess, table: Table, { slot, row }: Found)
     requireImmediate(foreignKey);
     // The search is a read of that table, though maybe of no row.
     access.watch(pointAt(child, PRIMARY, [null]));
-    const isChild = (each: Row | undefined): each is Row => agree(child, columns, each, valuesAt(row, referenced));
+    const isChild = (each: StoredRow | undefined): each is StoredRow =>
+      agree(child, columns, each, valuesAt(row, referenced));
     // InnoDB searches the key's index, and locks the gap there at any level.
     const index = access.isInnoDb ? indexOf(foreignKey) : -1;
     if (index >= 0 && !access.interruption)

@@ -1,10 +1,10 @@
 /** What a move or an expression runs in: the program, one state, and the choices that the search has made. */
-import type { FlowEvent, StepEvent, Variant } from './events.ts';
-import type { Expression, Instruction, Program, StepFault } from './program.ts';
+import type { FlowEvent, StepEvent, StoreVariant } from './events.ts';
+import type { Expression, Instruction, FlowProgram, StepFault } from './program.ts';
 import type { World } from './world.ts';
 
 /** What has happened in some run of a search. */
-export class Coverage {
+export class FlowCoverage {
   /** The branches that were taken, and the statements that found a row. */
   readonly instructions = new Set<Instruction>();
   /** The implications whose premises have held. */
@@ -23,12 +23,12 @@ export class Coverage {
 const FIRST_CHOICES: readonly number[] = [];
 
 export class Environment {
-  readonly program: Program;
+  readonly program: FlowProgram;
   /** A move changes the world, so each move gets a copy. */
   readonly world: World;
   /** Where to note what happens, if anybody wants to know. */
   readonly events: FlowEvent[] | undefined;
-  coverage: Coverage | undefined = undefined;
+  coverage: FlowCoverage | undefined = undefined;
   /** The option to take at each choice of this move. Beyond the end of the list, the first option is taken. */
   choices = FIRST_CHOICES;
   /** How many options each choice had, if there was any. */
@@ -42,7 +42,7 @@ export class Environment {
   /** The box to which the move has committed. A replica gets all of one move's writes together. */
   committedTo: string | undefined = undefined;
 
-  constructor(program: Program, world: World, events?: FlowEvent[]) {
+  constructor(program: FlowProgram, world: World, events?: FlowEvent[]) {
     this.program = program;
     this.world = world;
     this.events = events;
@@ -56,7 +56,7 @@ export class Environment {
   }
 
   /** Picks one of `count` options, of which the first is the usual one. The search repeats the move for each. */
-  choose(count: number, variant: Variant): number {
+  choose(count: number, variant: StoreVariant): number {
     if (count < 2) return 0;
     const option = this.choices[(this.options ??= []).push(count) - 1] ?? 0;
     const event = option > 0 && this.events?.findLast((each): each is StepEvent => each.kind === 'step');
@@ -64,7 +64,7 @@ export class Environment {
     return option;
   }
 
-  takes(variant: Variant): boolean {
+  takes(variant: StoreVariant): boolean {
     return this.choose(2, variant) === 1;
   }
 

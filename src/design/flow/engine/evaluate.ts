@@ -4,21 +4,21 @@ import { comparable, coerceToColumn } from './column-types.ts';
 import type { Environment } from './environment.ts';
 import { arrayOf, FUNCTIONS, isFalse } from './functions.ts';
 import { runCommand } from './keyspace.ts';
-import type { Aggregate, Expression, Fact, Query, SortKey, Table } from './program.ts';
-import type { Row } from './slots.ts';
+import type { Aggregate, Expression, RunFact, Query, SortKey, Table } from './program.ts';
+import type { StoredRow } from './slots.ts';
 import { isTime, parseTime } from './times.ts';
-import { foldCase, isNumeric, isTrue, requireKnown, NotModeled, order, type Value } from './values.ts';
+import { foldCase, isNumeric, isTrue, requireKnown, NotModeled, order, type FlowValue } from './values.ts';
 import type { Attempt } from './world.ts';
 
-export interface Found {
+export interface FoundSlot {
   readonly slot: number;
-  readonly row: Row;
+  readonly row: StoredRow;
 }
 
-const reduced = (name: '+' | 'least' | 'greatest') => (values: readonly Value[]) =>
+const reduced = (name: '+' | 'least' | 'greatest') => (values: readonly FlowValue[]) =>
   values.length > 0 ? values.reduce((result, value) => FUNCTIONS[name](result, value, null)) : null;
 
-const AGGREGATES: Readonly<Record<Aggregate, (values: readonly Value[]) => Value>> = {
+const AGGREGATES: Readonly<Record<Aggregate, (values: readonly FlowValue[]) => FlowValue>> = {
   count: (values) => values.length,
   'count distinct': (values) => new Set(values.map(requireKnown)).size,
   sum: (values) => (values.length > 0 ? reduced('+')([0, ...values]) : null),
@@ -28,7 +28,7 @@ const AGGREGATES: Readonly<Record<Aggregate, (values: readonly Value[]) => Value
 };
 
 /** MySQL compares a text with a number by reading it as one, so 'abc' = 0 holds. */
-function applyCaseless(name: keyof typeof FUNCTIONS, one: Value, other: Value): Value {
+function applyCaseless(name: keyof typeof FUNCTIONS, one: FlowValue, other: FlowValue): FlowValue {
   const [text, number] = typeof one === 'string' ? [one, other] : [other, one];
   const isInDoubt =
     typeof number === 'number' &&
@@ -50,10 +50,10 @@ export const lastSerialOf = ({ rows }: Table, column: number): number =>
 export class Evaluator {
   readonly env: Environment;
   /** The current row of each query, the outermost first. */
-  protected readonly scopes: (Row | undefined)[] = [];
+  protected readonly scopes: (StoredRow | undefined)[] = [];
   private readonly request: number;
   private readonly actor: Attempt | undefined;
-  private group: readonly Found[] | undefined = undefined;
+  private group: readonly FoundSlot[] | undefined = undefined;
 
   constructor(env: Environment, request = 0, actor?: Attempt) {
     this.env = env;
@@ -65,7 +65,7 @@ export class Evaluator {
     return !condition || isTrue(this.valueOf(condition));
   }
 
-  valueOf(expression: Expression): Value {
+  valueOf(expression: Expression): FlowValue {
     const { program, world } = this.env;
     switch (expression.kind) {
       case 'value':
@@ -118,12 +118,12 @@ export class Evaluator {
     }
   }
 
-  rowsOf(table: Table): readonly Row[] {
+  rowsOf(table: Table): readonly StoredRow[] {
     const rows = this.env.program.slots.of(table.index).map((slot) => this.committed(slot));
     return rows.filter((row) => row !== undefined);
   }
 
-  valueAt(row: Row | undefined, scope: number, expression: Expression): Value {
+  valueAt(row: StoredRow | undefined, scope: number, expression: Expression): FlowValue {
     this.scopes[scope] = row;
     return this.valueOf(expression);
   }
@@ -139,13 +139,17 @@ export class Evaluator {
     ];
   }
 
-  matches({ where, scope }: Query, row: Row | undefined): boolean {
+  matches({ where, scope }: Query, row: StoredRow | undefined): boolean {
     return row !== undefined && (!where || isTrue(this.valueAt(row, scope, where)));
   }
 
   /** Finds the rows that match, in the query's order. */
-  matching(query: Query, slots: readonly number[], read: (slot: number) => Row | undefined): readonly Found[] {
-    const found: Found[] = [];
+  matching(
+    query: Query,
+    slots: readonly number[],
+    read: (slot: number) => StoredRow | undefined,
+  ): readonly FoundSlot[] {
+    const found: FoundSlot[] = [];
     for (const slot of slots) {
       const row = read(slot);
       if (row && this.matches(query, row)) found.push({ slot, row });
@@ -153,14 +157,14 @@ export class Evaluator {
     return this.sorted(query, found);
   }
 
-  sorted(query: Query, found: readonly Found[]): readonly Found[] {
+  sorted(query: Query, found: readonly FoundSlot[]): readonly FoundSlot[] {
     return query.order ? found.toSorted((one, other) => this.compareRows(query, one, other)) : found;
   }
 
   /** Compares two rows by the query's sort keys. Returns 0 if the query leaves their order open. */
-  compareRows({ order: keys = [], scope }: Query, one: Found, other: Found): number {
+  compareRows({ order: keys = [], scope }: Query, one: FoundSlot, other: FoundSlot): number {
     const compareBy = ({ by, isDescending, isNullFirst, isCaseless }: SortKey): number => {
-      const [left, right] = [one, other].map(({ row }) => this.valueAt(row, scope, by)) as [Value, Value];
+      const [left, right] = [one, other].map(({ row }) => this.valueAt(row, scope, by)) as [FlowValue, FlowValue];
       if (left === right) return 0;
       if (left === null || right === null) return (left === null) === isNullFirst ? -1 : 1;
       return (isCaseless ? order(foldCase(left), foldCase(right)) : order(left, right)) * (isDescending ? -1 : 1);
@@ -168,7 +172,7 @@ export class Evaluator {
     return keys.reduce((result, key) => result || compareBy(key), 0);
   }
 
-  protected find(query: Query): readonly Found[] {
+  protected find(query: Query): readonly FoundSlot[] {
     const found = this.matching(query, this.slotsOf(query), (slot) => this.committed(slot));
     return query.isAggregate ? found : found.slice(0, query.limit);
   }
@@ -177,11 +181,11 @@ export class Evaluator {
     return this.env.world.clock;
   }
 
-  protected findInner(query: Query): readonly Found[] {
+  protected findInner(query: Query): readonly FoundSlot[] {
     return this.find(query);
   }
 
-  protected runRedis(call: Expression & { kind: 'redis' }, operands: readonly Value[]): Value {
+  protected runRedis(call: Expression & { kind: 'redis' }, operands: readonly FlowValue[]): FlowValue {
     return runCommand(this.env, call, operands);
   }
 
@@ -192,7 +196,7 @@ export class Evaluator {
   }
 
   /** Evaluates the query's outputs for the first row, or gives nulls without a row. */
-  protected outputsOf({ outputs, scope, isAggregate }: Query, found: readonly Found[]): readonly Value[] {
+  protected outputsOf({ outputs, scope, isAggregate }: Query, found: readonly FoundSlot[]): readonly FlowValue[] {
     const outer = this.group;
     this.group = found;
     const values = outputs.map((output) =>
@@ -203,7 +207,7 @@ export class Evaluator {
   }
 
   /** What a condition rules out isn't evaluated, since it may divide by zero or compare times. */
-  private resultOf(call: Expression & { kind: 'apply' }): Value {
+  private resultOf(call: Expression & { kind: 'apply' }): FlowValue {
     const { name, operands, isCaseless } = call;
     const first = this.optional(operands[0]);
     if (name === 'if') return this.optional(operands[first ? 1 : 2]);
@@ -217,7 +221,7 @@ export class Evaluator {
   }
 
   /** A deadline is an instant plus a duration, or a bound or a divisor of an elapsed time, which has a fraction. */
-  private noteDurations(name: string, first: Value, second: Value): void {
+  private noteDurations(name: string, first: FlowValue, second: FlowValue): void {
     const hasInstant = parseTime(first)?.isInstant || parseTime(second)?.isInstant;
     if (!(hasInstant ? /^[+-]$/ : /^(?:[<>/]|div|floor)/).test(name)) return;
     for (const operand of [first, second]) {
@@ -230,15 +234,15 @@ export class Evaluator {
   /**
    * Evaluates "in". Without a match, a null on either side makes the answer unknown, so "not in" doesn't hold either.
    */
-  private isAmong({ operand, query, isCaseless }: Expression & { kind: 'in' }): Value {
+  private isAmong({ operand, query, isCaseless }: Expression & { kind: 'in' }): FlowValue {
     const item = this.valueOf(operand);
-    return this.findInner(query).reduce<Value>((result, { row }) => {
+    return this.findInner(query).reduce<FlowValue>((result, { row }) => {
       const other = this.valueAt(row, query.scope, query.outputs[0]!);
       return FUNCTIONS.or(result, isCaseless ? applyCaseless('=', item, other) : FUNCTIONS['='](item, other, null));
     }, false);
   }
 
-  private scalarOf(query: Query): Value {
+  private scalarOf(query: Query): FlowValue {
     const found = this.findInner(query);
     if (found.length > 1 && !query.isAggregate)
       throw new NotModeled(
@@ -248,11 +252,11 @@ export class Evaluator {
     return this.outputsOf(query, found)[0]!;
   }
 
-  private committed(slot: number): Row | undefined {
+  private committed(slot: number): StoredRow | undefined {
     return this.env.program.slots.row(this.env.world.rows[slot]);
   }
 
-  private optional(expression: Expression | undefined): Value {
+  private optional(expression: Expression | undefined): FlowValue {
     return expression ? this.valueOf(expression) : null;
   }
 
@@ -267,7 +271,7 @@ export class Evaluator {
     return count;
   }
 
-  private factOf(fact: Fact): Value {
+  private factOf(fact: RunFact): FlowValue {
     return fact === 'uuid'
       ? `id-${this.request + 1}-${this.generate(this.request)}`
       : Number(this.env.world.hadDeadlock);

@@ -1,13 +1,13 @@
 /** What happens in a run, as data. */
 import type { FlowFault } from '../../../shared/contract/flow/flow.ts';
-import type { Failure, Statement, StatementStart, StepFault, Table } from './program.ts';
-import type { Value } from './values.ts';
-import type { Attempt, Message } from './world.ts';
+import type { FlowFailure, SqlStatement, StatementStart, StepFault, Table } from './program.ts';
+import type { FlowValue } from './values.ts';
+import type { Attempt, QueuedMessage } from './world.ts';
 
-export type Actor = Pick<Attempt, 'id' | 'operation' | 'request'> & { readonly isLate?: boolean };
+export type FlowActor = Pick<Attempt, 'id' | 'operation' | 'request'> & { readonly isLate?: boolean };
 
 /** Something that a store may or may not do in a statement. The search tries both. */
-export type Variant =
+export type StoreVariant =
   /** The statement starts, and maybe takes some of its locks or that of its last row, but doesn't finish yet. */
   | 'slow'
   | 'between locks'
@@ -34,13 +34,13 @@ export type Variant =
   | 'other reply';
 
 /** What a step has done to a table, a Redis key or a queue. */
-export interface Access {
-  readonly kind: Statement['kind'] | 'publish';
+export interface StoreAccess {
+  readonly kind: SqlStatement['kind'] | 'publish';
   /** Missing for a queue. */
   readonly table?: Table;
   /** The Redis key, or the name of the queue. */
   readonly key?: string;
-  readonly statement?: Statement;
+  readonly statement?: SqlStatement;
   /** How many rows it has found or changed. */
   readonly rows: number;
   /** Whether a write still needs a commit. */
@@ -49,29 +49,29 @@ export interface Access {
 
 export interface StepEvent {
   readonly kind: 'step';
-  readonly actor: Actor;
+  readonly actor: FlowActor;
   readonly step: StatementStart;
   /** The variables before the step. */
-  readonly variables: readonly Value[];
+  readonly variables: readonly FlowValue[];
   fault?: FlowFault | undefined;
-  variant?: StepFault | Variant | undefined;
-  notes: readonly Value[];
-  readonly accesses: Access[];
+  variant?: StepFault | StoreVariant | undefined;
+  notes: readonly FlowValue[];
+  readonly accesses: StoreAccess[];
   /** For a step that ends a transaction, whether it has committed its writes. */
   hasCommitted?: boolean;
   /** Why the step didn't finish, if it didn't. */
-  interruption?: Failure | 'waits' | 'under way';
+  interruption?: FlowFailure | 'waits' | 'under way';
 }
 
 export type FlowEvent =
   | StepEvent
   | ({ readonly fault?: FlowFault | undefined } & (
-      | { readonly kind: 'start'; readonly actor: Actor; readonly message?: Message | undefined }
-      | { readonly kind: 'nack'; readonly actor: Actor; readonly fate: 'returned' | 'dead letter' | 'gone' }
+      | { readonly kind: 'start'; readonly actor: FlowActor; readonly message?: QueuedMessage | undefined }
+      | { readonly kind: 'nack'; readonly actor: FlowActor; readonly fate: 'returned' | 'dead letter' | 'gone' }
       | { readonly kind: 'time passes'; readonly box: string; readonly seconds: number }
-      | { readonly kind: 'crash' | 'owner replaced' | 'start over' | 'timeout'; readonly actor: Actor }
-      | { readonly kind: 'answer'; readonly actor: Actor; readonly status: number }
-      | { readonly kind: 'lock expires'; readonly actor: Actor; readonly box: string }
+      | { readonly kind: 'crash' | 'owner replaced' | 'start over' | 'timeout'; readonly actor: FlowActor }
+      | { readonly kind: 'answer'; readonly actor: FlowActor; readonly status: number }
+      | { readonly kind: 'lock expires'; readonly actor: FlowActor; readonly box: string }
       | { readonly kind: 'key expires'; readonly box: string; readonly key: string }
       | { readonly kind: 'failover' | 'lag'; readonly box: string; readonly writes: number }
       | { readonly kind: 'rewind'; readonly box: string }

@@ -1,9 +1,9 @@
 /** Takes moves, each with all of its choices, and keeps what a verdict has to know about them. */
 import type { FlowFault } from '../../../shared/contract/flow/flow.ts';
-import { Coverage, Environment } from './environment.ts';
+import { FlowCoverage, Environment } from './environment.ts';
 import type { FlowEvent } from './events.ts';
-import type { Move } from './move.ts';
-import type { Program } from './program.ts';
+import type { FlowMove } from './move.ts';
+import type { FlowProgram } from './program.ts';
 import { NotModeled } from './values.ts';
 import type { World } from './world.ts';
 
@@ -11,14 +11,14 @@ import type { World } from './world.ts';
 export interface Reached {
   readonly world: World;
   readonly faults: number;
-  readonly before?: { readonly from: Reached; readonly move: Move; readonly choices: readonly number[] };
+  readonly before?: { readonly from: Reached; readonly move: FlowMove; readonly choices: readonly number[] };
 }
 
 /** The world after a move, or undefined if the move has to wait. */
 export function applyMove(
-  program: Program,
+  program: FlowProgram,
   before: World,
-  move: Move,
+  move: FlowMove,
   events?: FlowEvent[],
   choices?: readonly number[],
 ): World | undefined {
@@ -28,7 +28,7 @@ export function applyMove(
 }
 
 /** What happens on the way to a state. */
-export function eventsTo(program: Program, reached: Reached): FlowEvent[] {
+export function eventsTo(program: FlowProgram, reached: Reached): FlowEvent[] {
   const path = [];
   for (let { before } = reached; before; { before } = before.from) path.push(before);
   const events: FlowEvent[] = [];
@@ -37,14 +37,14 @@ export function eventsTo(program: Program, reached: Reached): FlowEvent[] {
 }
 
 export class Explorer {
-  readonly program: Program;
-  readonly coverage = new Coverage();
+  readonly program: FlowProgram;
+  readonly coverage = new FlowCoverage();
   /** The faults that could strike somewhere. */
   readonly applied = new Set<FlowFault>();
   /** The first reason for which a run was dropped. */
   gap: NotModeled | undefined = undefined;
 
-  constructor(program: Program) {
+  constructor(program: FlowProgram) {
     this.program = program;
   }
 
@@ -52,7 +52,7 @@ export class Explorer {
    * Adds the states that a move leads to.
    * @returns false if it has to wait
    */
-  take(from: Reached, move: Move, into: Reached[]): boolean {
+  take(from: Reached, move: FlowMove, into: Reached[]): boolean {
     let isEnabled = false;
     for (let choices: readonly number[] | undefined, isFirst = true; isFirst || choices; isFirst = false) {
       const env = new Environment(this.program, { ...from.world });
@@ -78,7 +78,7 @@ export class Explorer {
   }
 
   /** @returns whether any of the moves gets work done */
-  takeAll(from: Reached, moves: readonly Move[], into: Reached[]): boolean {
+  takeAll(from: Reached, moves: readonly FlowMove[], into: Reached[]): boolean {
     let hasProgress = false;
     for (const move of moves) if (this.take(from, move, into) && move.isProgress) hasProgress = true;
     return hasProgress;

@@ -1,6 +1,6 @@
 /** What each step of an operation can touch, as sets of bits. Steps that touch nothing in common can't affect each other. */
 import { expressionsOf, successorsOf, within } from './liveness.ts';
-import type { Instruction, Operation, Statement, Table } from './program.ts';
+import type { Instruction, FlowOperation, SqlStatement, Table } from './program.ts';
 
 export const MESSAGES = 1;
 export const NAMED_LOCKS = 2;
@@ -62,13 +62,13 @@ export function computeFootprint(instructions: readonly Instruction[], locksRead
   return footprint;
 }
 
-const hasOneRow = (statement: Statement): boolean =>
+const hasOneRow = (statement: SqlStatement): boolean =>
   statement.kind === 'insert'
     ? statement.values.flatMap(within).every(({ kind }) => kind !== 'serial' && kind !== 'fact')
     : statement.query.key !== undefined && !statement.query.table.hasDeletes;
 
 /** The segment of each step at which an attempt can rest. */
-export function buildSegments({ instructions }: Operation, locksReads: boolean): readonly (Segment | undefined)[] {
+export function buildSegments({ instructions }: FlowOperation, locksReads: boolean): readonly (Segment | undefined)[] {
   const reachedFrom = (start: number, isOneMove: boolean): readonly Instruction[] => {
     // Each entry is an instruction's index, doubled, and 1 more while the last step leads into the next.
     const reached = new Set([2 * start + 1]);

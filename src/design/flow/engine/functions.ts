@@ -12,18 +12,18 @@ import {
   order,
   quotient,
   remainder,
-  type Value,
+  type FlowValue,
 } from './values.ts';
 
-type Operator = (first: Value, second: Value, third: Value) => Value;
+type Operator = (first: FlowValue, second: FlowValue, third: FlowValue) => FlowValue;
 
-function strict(operator: (one: NonNullable<Value>, other: NonNullable<Value>) => Value): Operator {
+function strict(operator: (one: NonNullable<FlowValue>, other: NonNullable<FlowValue>) => FlowValue): Operator {
   return (one, other) => (one === null || other === null ? null : operator(one, other));
 }
 
 function arithmetic(
   calculate: (one: number, other: number) => number,
-  onTimes?: (one: Value, other: Value) => Value,
+  onTimes?: (one: FlowValue, other: FlowValue) => FlowValue,
 ): Operator {
   return strict((one, other) => {
     if (typeof one === 'number' && typeof other === 'number') return calculate(one, other);
@@ -52,23 +52,24 @@ function divideUntyped(one: number, other: number): number {
 }
 
 /** The items of an array value. An array is a sorted list in a text, so that equal arrays are equal values. */
-export const itemsOf = (array: Value | undefined): string[] => (array ? String(array).split(',') : []);
+export const itemsOf = (array: FlowValue | undefined): string[] => (array ? String(array).split(',') : []);
 
-export const arrayOf = (items: readonly Value[]): string => items.map(requireKnown).map(String).toSorted().join(',');
+export const arrayOf = (items: readonly FlowValue[]): string =>
+  items.map(requireKnown).map(String).toSorted().join(',');
 
-export const isFalse = (value: Value): boolean => value !== null && !value;
+export const isFalse = (value: FlowValue): boolean => value !== null && !value;
 
-const greatest = (one: Value, other: Value): Value =>
+const greatest = (one: FlowValue, other: FlowValue): FlowValue =>
   one === null || (other !== null && order(one, other) < 0) ? other : one;
 
-const least = (one: Value, other: Value): Value => (order(one, other) > 0 ? other : one);
+const least = (one: FlowValue, other: FlowValue): FlowValue => (order(one, other) > 0 ? other : one);
 
 const withText =
   (change: (text: string) => string): Operator =>
   (value) =>
     value === null || isTime(value) ? value : change(String(value));
 
-const concat = (one: Value, other: Value): Value =>
+const concat = (one: FlowValue, other: FlowValue): FlowValue =>
   one === UNKNOWN_TIME || other === UNKNOWN_TIME ? UNKNOWN_TIME : `${one ?? ''}${other ?? ''}`;
 
 export const FUNCTIONS = {
@@ -111,7 +112,7 @@ export const FUNCTIONS = {
   /** Reads a field of HGETALL's reply. A flow's names are in lowercase. */
   field: strict(
     (hash, name) =>
-      (JSON.parse(String(hash)) as [string, Value][]).find(([key]) => key.toLowerCase() === name)?.[1] ?? null,
+      (JSON.parse(String(hash)) as [string, FlowValue][]).find(([key]) => key.toLowerCase() === name)?.[1] ?? null,
   ),
   'beyond rounds'(count): never {
     throw new NotModeled(`a loop goes on after ${count} rounds`, 'Give up after a few, as in "repeat 3 times:".');

@@ -3,12 +3,12 @@ import { compareEntries, entryOf, pointAt, PRIMARY, sideOf, wholeIndex } from '.
 import type { Query, Table } from './program.ts';
 import type { RowAccess } from './row-access.ts';
 import { rivalsOf } from './row-locks.ts';
-import type { IndexRange, Row } from './slots.ts';
+import type { IndexRange, StoredRow } from './slots.ts';
 
-export const numberOfEntry = ({ env }: RowAccess, table: Table, index: number, entry: Row): number =>
+export const numberOfEntry = ({ env }: RowAccess, table: Table, index: number, entry: StoredRow): number =>
   env.program.slots.numberOfRange(pointAt(table, index, entry));
 
-const differ = (table: Table, index: number, one: Row | undefined, other: Row | undefined): boolean =>
+const differ = (table: Table, index: number, one: StoredRow | undefined, other: StoredRow | undefined): boolean =>
   !one || !other || compareEntries(entryOf(table, index, one), entryOf(table, index, other)) !== 0;
 
 /**
@@ -34,7 +34,7 @@ export function lockEntry(
  * Locks the entries that a row is about to lose.
  * @param row what replaces it, unless it's deleted
  */
-export function leaveIndexes(access: RowAccess, table: Table, before: Row, row?: Row): void {
+export function leaveIndexes(access: RowAccess, table: Table, before: StoredRow, row?: StoredRow): void {
   for (const index of table.indexes.keys())
     if (differ(table, index, before, row))
       access.lock(numberOfEntry(access, table, index, entryOf(table, index, before)), 'entry');
@@ -44,7 +44,7 @@ export function leaveIndexes(access: RowAccess, table: Table, before: Row, row?:
  * Waits until a row's new entry may go into an index, which a gap lock of another transaction prevents.
  * @param before the row that it replaces
  */
-export function enterIndex(access: RowAccess, table: Table, index: number, row: Row, before?: Row): void {
+export function enterIndex(access: RowAccess, table: Table, index: number, row: StoredRow, before?: StoredRow): void {
   if (differ(table, index, before, row))
     access.waitFor(numberOfEntry(access, table, index, entryOf(table, index, row)), 'insert');
 }

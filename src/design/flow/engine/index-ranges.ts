@@ -3,8 +3,8 @@ import { comparable } from './column-types.ts';
 import type { Evaluator } from './evaluate.ts';
 import { within } from './liveness.ts';
 import type { Expression, Query, Table } from './program.ts';
-import type { Bound, IndexRange, Row } from './slots.ts';
-import { compare, type Value } from './values.ts';
+import type { Bound, IndexRange, StoredRow } from './slots.ts';
+import { compare, type FlowValue } from './values.ts';
 
 export const PRIMARY = -1;
 
@@ -14,7 +14,7 @@ const NO_BOUND: Bound = { values: [], isExclusive: false };
 export const columnsOf = ({ key, indexes }: Table, index: number): readonly number[] =>
   index === PRIMARY ? key : [...indexes[index]!.columns, ...key];
 
-export const entryOf = (table: Table, index: number, row: Row): Row =>
+export const entryOf = (table: Table, index: number, row: StoredRow): StoredRow =>
   columnsOf(table, index).map((column) => comparable(table.types[column]!, row[column]!));
 
 export const wholeIndex = (table: Table, index = PRIMARY): IndexRange => ({
@@ -25,23 +25,23 @@ export const wholeIndex = (table: Table, index = PRIMARY): IndexRange => ({
 });
 
 /** The entries that begin with these values. */
-export function pointAt(table: Table, index: number, values: Row): IndexRange {
+export function pointAt(table: Table, index: number, values: StoredRow): IndexRange {
   const bound = { values, isExclusive: false };
   return { table: table.index, index, low: bound, high: bound };
 }
 
-const nullFirst = (one: Value, other: Value): number =>
+const nullFirst = (one: FlowValue, other: FlowValue): number =>
   one === null || other === null ? Number(other === null) - Number(one === null) : compare(one, other);
 
 /** Compares an entry with a prefix, in as many columns as the prefix has. */
-export const compareEntries = (entry: Row, prefix: Row): number =>
+export const compareEntries = (entry: StoredRow, prefix: StoredRow): number =>
   prefix.reduce<number>((order, value, at) => order || nullFirst(entry[at]!, value), 0);
 
 /**
  * Compares an entry with a range. The result is negative for an entry before the range, positive for one after it, and
  * zero for one in it.
  */
-export function sideOf({ low, high }: Pick<IndexRange, 'low' | 'high'>, entry: Row): number {
+export function sideOf({ low, high }: Pick<IndexRange, 'low' | 'high'>, entry: StoredRow): number {
   if (compareEntries(entry, low.values) < Number(low.isExclusive)) return -1;
   return Number(compareEntries(entry, high.values) > -Number(high.isExclusive));
 }

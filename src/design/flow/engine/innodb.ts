@@ -5,7 +5,7 @@
  * A row's lock has PostgreSQL's modes: `key share` and `update` also cover its entries in the other indexes, and `share`
  * and `no key update` only the row itself. `index-locks.ts` has the order in which a statement gets to the two.
  */
-import type { Found } from './evaluate.ts';
+import type { FoundSlot } from './evaluate.ts';
 import { lockEntry, numberOfEntry, waitForClaims } from './index-locks.ts';
 import {
   columnsOf,
@@ -21,7 +21,7 @@ import { within } from './liveness.ts';
 import type { Expression, Query, RowMode } from './program.ts';
 import type { RowAccess } from './row-access.ts';
 import { locksGaps, strengthOf } from './row-locks.ts';
-import type { IndexRange, Row } from './slots.ts';
+import type { IndexRange, StoredRow } from './slots.ts';
 import type { RowLock } from './world.ts';
 
 interface Plan {
@@ -38,11 +38,11 @@ interface Plan {
 
 interface Entry {
   readonly slot: number;
-  readonly values: Row;
+  readonly values: StoredRow;
 }
 
 /** A locking read, or the search of an update or a delete. */
-export function lockLatest(access: RowAccess, query: Query, isExclusive: boolean): readonly Found[] {
+export function lockLatest(access: RowAccess, query: Query, isExclusive: boolean): readonly FoundSlot[] {
   if (isImpossible(access, query, query.where)) return [];
   if (query.key) return lockByKey(access, query, isExclusive ? 'no key update' : 'share');
   const shortcut = shortcutFor(query);
@@ -98,7 +98,7 @@ function shortcutFor(query: Query): Query | undefined {
   return aggregate.name === 'count distinct' ? { ...rows, limit: undefined } : { ...rows, order, limit: 1 };
 }
 
-function lockByKey(access: RowAccess, query: Query, mode: RowMode): readonly Found[] {
+function lockByKey(access: RowAccess, query: Query, mode: RowMode): readonly FoundSlot[] {
   const { transaction } = access;
   const { table, ifLocked } = query;
   const [slot] = access.slotsOf(query) as [number];
@@ -185,7 +185,7 @@ function directionOf({ table, order }: Query, { index, ranges, isLookup }: Plan)
 }
 
 class Scan {
-  readonly found: Found[] = [];
+  readonly found: FoundSlot[] = [];
   private readonly access: RowAccess;
   private readonly query: Query;
   private readonly plan: Plan;

@@ -2,28 +2,28 @@
 import { MAX_LEASE_SECONDS } from './clock.ts';
 import type { Environment } from './environment.ts';
 import type { Expression, Table } from './program.ts';
-import { COMMANDS, type Entry } from './redis.ts';
+import { COMMANDS, type RedisEntry } from './redis.ts';
 import { recordCommit } from './replication.ts';
-import { ABSENT, type Row } from './slots.ts';
-import type { Value } from './values.ts';
+import { ABSENT, type StoredRow } from './slots.ts';
+import type { FlowValue } from './values.ts';
 import { TOUCHED, withEntry, type Attempt } from './world.ts';
 
 export const KEYSPACE_COLUMNS = ['key', 'value', 'ttl', 'type'];
 
-export const rowOf = (key: Value, { value, ttl, type }: Entry): Row => [String(key), value, ttl, type];
+export const rowOf = (key: FlowValue, { value, ttl, type }: RedisEntry): StoredRow => [String(key), value, ttl, type];
 
-export const entryIn = (row: Row | undefined): Entry | undefined =>
-  row && ({ value: row[1], ttl: row[2], type: row[3] } as Entry);
+export const entryIn = (row: StoredRow | undefined): RedisEntry | undefined =>
+  row && ({ value: row[1], ttl: row[2], type: row[3] } as RedisEntry);
 
-export const isLease = (entry: Entry | undefined): boolean => (entry?.ttl ?? Infinity) <= MAX_LEASE_SECONDS;
+export const isLease = (entry: RedisEntry | undefined): boolean => (entry?.ttl ?? Infinity) <= MAX_LEASE_SECONDS;
 
 /** @param sender missing for an invariant, which only reads */
 export function runCommand(
   env: Environment,
   { table, command }: Expression & { kind: 'redis' },
-  [key, ...operands]: readonly Value[],
+  [key, ...operands]: readonly FlowValue[],
   sender?: Attempt,
-): Value {
+): FlowValue {
   const { slots, faults } = env.program;
   const slot = slots.at(table.index, [String(key)]);
   const entry = entryIn(slots.row(env.world.rows[slot]));
@@ -40,7 +40,12 @@ export function runCommand(
 }
 
 /** Writes a key. Any write spoils a WATCH: one of the same value, the watcher's own, and an expiry too. */
-function store({ program, world, coverage }: Environment, slot: number, row: Row | undefined, sender?: Attempt): void {
+function store(
+  { program, world, coverage }: Environment,
+  slot: number,
+  row: StoredRow | undefined,
+  sender?: Attempt,
+): void {
   const rows = world.rows.slice();
   rows[slot] = program.slots.numberOfRow(row);
   if (rows[slot] !== (world.rows[slot] ?? ABSENT)) coverage?.noteVersion(slot, rows[slot]);
@@ -49,7 +54,7 @@ function store({ program, world, coverage }: Environment, slot: number, row: Row
   world.attempts = world.attempts.map((each) => (each.watched.includes(slot) ? { ...each, watched: TOUCHED } : each));
 }
 
-export function watch({ program }: Environment, attempt: Attempt, table: Table, key: Value): void {
+export function watch({ program }: Environment, attempt: Attempt, table: Table, key: FlowValue): void {
   const slot = program.slots.at(table.index, [String(key)]);
   if (attempt.watched !== TOUCHED && !attempt.watched.includes(slot))
     attempt.watched = withEntry(attempt.watched, slot);

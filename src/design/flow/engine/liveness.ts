@@ -1,5 +1,5 @@
 /** Finds the variables that an operation may still read. States that differ only in others are the same. */
-import { ERROR, ROWS, type Expression, type Instruction, type Operation, type Query } from './program.ts';
+import { ERROR, ROWS, type Expression, type Instruction, type FlowOperation, type Query } from './program.ts';
 
 type Parts = readonly (Expression | undefined)[];
 
@@ -65,7 +65,7 @@ const HANDING_ON: ReadonlySet<string> = new Set(['publish', 'commit', 'insert', 
  * @param carried the variables that consumers read from the operation that starts them
  */
 export function findLiveVariables(
-  { instructions }: Pick<Operation, 'instructions'>,
+  { instructions }: Pick<FlowOperation, 'instructions'>,
   carried: readonly number[],
 ): readonly (readonly number[])[] {
   const live = instructions.map((instruction) => {

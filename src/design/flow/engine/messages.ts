@@ -1,7 +1,7 @@
 /** Puts messages on queues, and back on them when a consumer fails. */
 import type { Environment } from './environment.ts';
-import { requireKnown, type Value } from './values.ts';
-import { addDeliveries, type Attempt, type Message } from './world.ts';
+import { requireKnown, type FlowValue } from './values.ts';
+import { addDeliveries, type Attempt, type QueuedMessage } from './world.ts';
 
 /** An invariant can tell none, one and several apart. */
 const MAX_COUNTED = 2;
@@ -16,12 +16,12 @@ export function publish(
   env: Environment,
   publication: Publication,
   request: number,
-  variables: readonly Value[],
-  deduplicationId: Value = null,
+  variables: readonly FlowValue[],
+  deduplicationId: FlowValue = null,
 ): void {
   const { program, world } = env;
   const { queue, isDeduplicated } = publication;
-  const isEarlier = (each: Message): boolean => each.queue === queue && each.request === request;
+  const isEarlier = (each: QueuedMessage): boolean => each.queue === queue && each.request === request;
   const id = deduplicationId === null ? -1 : program.slots.numberOfValue(`${queue} ${requireKnown(deduplicationId)}`);
   if (isDeduplicated && world.log.some((each) => (id < 0 ? isEarlier(each) : each.id === id))) return;
   const append = (consumer: number, payload: number): void => {
@@ -54,7 +54,7 @@ const MAX_QUICK_FAILURES = 2;
  */
 export const MAX_FAILURES = 6;
 
-export const isBackingOff = ({ due, failures }: Message): boolean => due > 0 && failures >= MAX_QUICK_FAILURES;
+export const isBackingOff = ({ due, failures }: QueuedMessage): boolean => due > 0 && failures >= MAX_QUICK_FAILURES;
 
 /** Returns the message of a consumer that has failed, unless it's already acknowledged. */
 export function nack({ world, events, coverage }: Environment, attempt: Attempt): void {

@@ -2,7 +2,7 @@
 import type { FlowFault } from '../../../shared/contract/flow/flow.ts';
 import type { Environment } from './environment.ts';
 
-export interface Move {
+export interface FlowMove {
   /** The move's fault, which counts toward the limit of faults in a run. */
   readonly fault?: FlowFault | undefined;
   /** Whether the move gets work done that is under way. If no such move is possible, that work is stuck. */

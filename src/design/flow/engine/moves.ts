@@ -5,7 +5,7 @@ import { crash, nextStepOf, sendLateCall, start, unlock } from './attempts.ts';
 import { leap, leapsIn } from './clock.ts';
 import type { Environment } from './environment.ts';
 import { isBackingOff } from './messages.ts';
-import type { Move } from './move.ts';
+import type { FlowMove } from './move.ts';
 import type { StepFault } from './program.ts';
 import { expire, leasesIn } from './keyspace.ts';
 import { backlogOf, failOver, rowsBehind } from './replication.ts';
@@ -13,7 +13,7 @@ import { dependsOn, disconnect, standbysIn } from './standby.ts';
 import { hasDuePolls, isQuiet, nextWait, wakeWorkers, withWaking } from './workers.ts';
 import { addDeliveries, GONE, hasDueMessages, isAwaited, ownAttempt, UNSENT, WAITING, type Attempt } from './world.ts';
 
-type Offer = (move: Move) => void;
+type Offer = (move: FlowMove) => void;
 
 const KINDS_OF_FAULTS: Readonly<Record<StepFault, FlowFault>> = {
   decline: 'decline',
@@ -26,8 +26,8 @@ const KINDS_OF_FAULTS: Readonly<Record<StepFault, FlowFault>> = {
  * The moves that are possible now and aren't faults.
  * @param faults those that this search injects
  */
-export function ordinaryMoves(env: Environment, faults: ReadonlySet<FlowFault>): readonly Move[] {
-  const moves: Move[] = [];
+export function ordinaryMoves(env: Environment, faults: ReadonlySet<FlowFault>): readonly FlowMove[] {
+  const moves: FlowMove[] = [];
   const offer: Offer = (move) => void (move.fault || moves.push(move));
   offerWork(env, faults, offer);
   offerRequests(env, faults.has('race'), offer);
@@ -36,8 +36,8 @@ export function ordinaryMoves(env: Environment, faults: ReadonlySet<FlowFault>):
   return env.program.workers.length > 0 ? moves.map(withWaking) : moves;
 }
 
-export function faultMoves(env: Environment, faults: ReadonlySet<FlowFault>): readonly Move[] {
-  const moves: Move[] = [];
+export function faultMoves(env: Environment, faults: ReadonlySet<FlowFault>): readonly FlowMove[] {
+  const moves: FlowMove[] = [];
   const offer: Offer = (move) => void (move.fault && faults.has(move.fault) && moves.push(move));
   offerWork(env, faults, offer);
   offerAttemptFaults(env, offer);

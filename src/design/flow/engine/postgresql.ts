@@ -1,14 +1,14 @@
 /** How PostgreSQL finds and locks rows: it picks them from a snapshot, and checks them again once it has their locks. */
 import { memoized } from '../../../shared/util/memoized.ts';
-import type { Found } from './evaluate.ts';
+import type { FoundSlot } from './evaluate.ts';
 import { entryOf, PRIMARY, computeIndexRanges, sideOf, wholeIndex } from './index-ranges.ts';
 import { within } from './liveness.ts';
 import type { Expression, Query, RowMode } from './program.ts';
 import { versionAt, type RowAccess } from './row-access.ts';
-import type { Row } from './slots.ts';
+import type { StoredRow } from './slots.ts';
 
 /** A read without locks. InnoDB's are the same, except that a key never has two rows there. */
-export function readSnapshot(access: RowAccess, query: Query): readonly Found[] {
+export function readSnapshot(access: RowAccess, query: Query): readonly FoundSlot[] {
   const visible = visibleRows(access, query);
   return access.limited(query, access.sorted(query, [...shadowedRows(access, query), ...visible]));
 }
@@ -18,11 +18,15 @@ export function readSnapshot(access: RowAccess, query: Query): readonly Found[] 
  * row can't be locked.
  * @param modeFor the lock that a row needs
  */
-export function lockVisible(access: RowAccess, query: Query, modeFor: (row: Row) => RowMode): readonly Found[] {
+export function lockVisible(
+  access: RowAccess,
+  query: Query,
+  modeFor: (row: StoredRow) => RowMode,
+): readonly FoundSlot[] {
   const visible = visibleRows(access, query);
   if (shadowedRows(access, query).length > 0) access.interrupt('serialization');
   lockLastAndPause(access, query, visible, modeFor);
-  const found: Found[] = [];
+  const found: FoundSlot[] = [];
   for (const { slot, row: seen } of access.inSomeOrder(query, visible)) {
     if (!access.lock(slot, modeFor(seen), query.ifLocked)) continue;
     const change = access.changeAt(slot);
@@ -49,7 +53,7 @@ const lockingFilters = memoized(({ where, scope }: Query): readonly Expression[]
   ),
 );
 
-function visibleRows(access: RowAccess, query: Query): readonly Found[] {
+function visibleRows(access: RowAccess, query: Query): readonly FoundSlot[] {
   access.transaction.snapshot ??= [];
   for (const filter of lockingFilters(query)) access.holds(filter);
   const slots = access.slotsOf(query);
@@ -58,7 +62,7 @@ function visibleRows(access: RowAccess, query: Query): readonly Found[] {
 }
 
 /** After inserting a key that another transaction has deleted, a snapshot has both rows. */
-function shadowedRows(access: RowAccess, query: Query): readonly Found[] {
+function shadowedRows(access: RowAccess, query: Query): readonly FoundSlot[] {
   const { writes, snapshot, level } = access.transaction;
   if (!level.refusesChangedRows || writes.length === 0) return [];
   const { slots } = access.env.program;
@@ -92,8 +96,8 @@ function watchScan(access: RowAccess, query: Query, slots: readonly number[]): v
 function lockLastAndPause(
   access: RowAccess,
   query: Query,
-  found: readonly Found[],
-  modeFor: (row: Row) => RowMode,
+  found: readonly FoundSlot[],
+  modeFor: (row: StoredRow) => RowMode,
 ): void {
   if (found.length < 2 || query.limit === 1) return;
   const open = found.filter(({ slot }) => !access.has(slot, query.lock!));

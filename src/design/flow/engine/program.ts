@@ -3,20 +3,20 @@ import type { FlowFault } from '../../../shared/contract/flow/flow.ts';
 import type { ColumnType } from './column-types.ts';
 import type { FunctionName } from './functions.ts';
 import type { RedisCommand } from './redis.ts';
-import type { Row, Slots } from './slots.ts';
-import type { Value } from './values.ts';
+import type { StoredRow, Slots } from './slots.ts';
+import type { FlowValue } from './values.ts';
 
 /** What a running attempt can ask about itself, and an invariant about the run. */
-export type Fact = 'uuid' | 'deadlocks';
+export type RunFact = 'uuid' | 'deadlocks';
 
 /** What the search keeps track of only for a flow that can notice it. A `lookup` notices a call that is on its way. */
-export type Tracked = Fact | 'published' | 'clock' | 'lookup';
+export type Tracked = RunFact | 'published' | 'clock' | 'lookup';
 
 export type Aggregate = 'count' | 'count distinct' | 'sum' | 'min' | 'max' | 'array_agg';
 
 /** A compiled expression of a flow. A `scope` is the depth of the query whose current row is meant. */
 export type Expression =
-  | { readonly kind: 'value'; readonly value: Value }
+  | { readonly kind: 'value'; readonly value: FlowValue }
   | { readonly kind: 'variable'; readonly index: number }
   | { readonly kind: 'argument'; readonly name: string }
   | { readonly kind: 'column'; readonly scope: number; readonly index: number }
@@ -44,7 +44,7 @@ export type Expression =
     }
   /** Holds for each row of a table, or for a row of nulls if it has none. */
   | { readonly kind: 'every'; readonly table: Table; readonly scope: number; readonly operand: Expression }
-  | { readonly kind: 'fact'; readonly name: Fact }
+  | { readonly kind: 'fact'; readonly name: RunFact }
   /**
    * The current time. In SQL, that's the start of the statement or of PostgreSQL's transaction, unless it `isLive`.
    * One that only goes into a column that nothing reads is the same in every run.
@@ -103,7 +103,7 @@ export interface Table {
   /** Whether some query can notice that its generated IDs commit out of order. */
   showsIdOrder?: boolean;
   /** The table's initial rows. */
-  rows: Row[];
+  rows: StoredRow[];
   /** Whether some read of the table may be stale. */
   isReadStale?: boolean;
   /** Whether workers look for their work in the table. */
@@ -144,7 +144,7 @@ export interface Query {
 }
 
 /** An isolation level, by what the store does. The isolation simulation's levels have this shape. */
-export interface Level {
+export interface FlowIsolation {
   readonly reads: 'latest' | 'snapshot';
   readonly refusesChangedRows: boolean;
   readonly locks: 'nothing' | 'rows' | 'ranges';
@@ -160,7 +160,7 @@ export interface Store {
   /** Whether the store is a database that fails over to a synchronous standby. */
   readonly hasStandby: boolean;
   /** The isolation level of a statement outside a transaction. */
-  readonly level: Level;
+  readonly level: FlowIsolation;
   /** Whether the store follows InnoDB's rules instead of PostgreSQL's. */
   readonly isInnoDb: boolean;
 }
@@ -200,7 +200,7 @@ export interface StatementStart {
 export type Assignment = readonly [column: number, value: Expression];
 
 /** A compiled SQL statement. `into` has the variables for the outputs of the first row. */
-export type Statement = {
+export type SqlStatement = {
   readonly query: Query;
   readonly into: readonly number[];
   /** Whether a SQL server plans and runs it, so that it has choices. Otherwise, it's a single action of its store. */
@@ -214,11 +214,11 @@ export type Statement = {
       readonly kind: 'insert';
       readonly values: readonly Expression[];
       /** The rejected row is in scope 1. Without assignments, nothing happens. */
-      readonly onConflict?: Conflict | undefined;
+      readonly onConflict?: OnConflict | undefined;
     }
 );
 
-export interface Conflict {
+export interface OnConflict {
   readonly columns?: readonly number[] | undefined;
   readonly set: readonly Assignment[];
   readonly where?: Expression | undefined;
@@ -229,7 +229,7 @@ export interface Conflict {
 }
 
 /** The start of a block that runs only under a condition. */
-export interface Branch {
+export interface ConditionalBlock {
   readonly kind: 'branch';
   readonly text: string;
   readonly line: number;
@@ -239,13 +239,13 @@ export interface Branch {
 
 export type Instruction =
   | StatementStart
-  | Statement
-  | Branch
+  | SqlStatement
+  | ConditionalBlock
   | { readonly kind: 'assign'; readonly index: number; readonly value: Expression }
   | { readonly kind: 'jump'; readonly to: Label; readonly unless?: Expression }
   /** Values for the step's row in a counterexample. */
   | { readonly kind: 'note'; readonly values: readonly Expression[] }
-  | { readonly kind: 'begin'; readonly box: string; readonly level: Level }
+  | { readonly kind: 'begin'; readonly box: string; readonly level: FlowIsolation }
   | { readonly kind: 'commit' | 'rollback' | 'ack' | 'nack' | 'wait' | 'restart' | 'stop' }
   | {
       readonly kind: 'lock';
@@ -267,7 +267,7 @@ export type Instruction =
   | { readonly kind: 'watch'; readonly table: Table; readonly key: Expression }
   | { readonly kind: 'unwatch' }
   | { readonly kind: 'answer'; readonly status: Expression }
-  | { readonly kind: 'fail'; readonly error: Failure };
+  | { readonly kind: 'fail'; readonly error: FlowFailure };
 
 export const FAILURES = [
   'duplicate',
@@ -292,13 +292,13 @@ export const FAILURES = [
   'commit unknown',
 ] as const;
 
-export type Failure = (typeof FAILURES)[number];
+export type FlowFailure = (typeof FAILURES)[number];
 
 /** The variables that every statement sets: how many rows it found or changed, and its error. */
 export const ROWS = 0;
 export const ERROR = 1;
 
-export type Repair = 'reconciler' | 'cache expiry' | 'refund';
+export type FlowRepair = 'reconciler' | 'cache expiry' | 'refund';
 
 export type Trigger =
   | { readonly kind: 'request' }
@@ -308,7 +308,7 @@ export type Trigger =
   /** Runs once after everything else, has no client, and doesn't crash. */
   | { readonly kind: 'job' };
 
-export interface Operation {
+export interface FlowOperation {
   readonly name: string;
   readonly service: string;
   /** The box whose messages or rows start it. */
@@ -322,24 +322,24 @@ export interface Operation {
   readonly live: readonly (readonly number[])[];
 }
 
-export interface Request {
+export interface FlowRequest {
   readonly operation: number;
   readonly client: string;
-  readonly arguments: ReadonlyMap<string, Value>;
+  readonly arguments: ReadonlyMap<string, FlowValue>;
   /** Whether it's interchangeable with the request before it, so that one order of starting is enough. */
   readonly isLikePrevious: boolean;
   /** A run has the requests of one group. */
   readonly group: number;
 }
 
-export interface Program {
+export interface FlowProgram {
   readonly tables: readonly Table[];
   readonly slots: Slots;
   readonly stores: ReadonlyMap<string, Store>;
   /** The box of each queue. */
   readonly queues: ReadonlyMap<string, string>;
-  readonly operations: readonly Operation[];
-  readonly requests: readonly Request[];
+  readonly operations: readonly FlowOperation[];
+  readonly requests: readonly FlowRequest[];
   readonly variables: readonly string[];
   readonly faults: readonly FlowFault[];
   /** The facts that some expression asks for. Tracking others would only multiply the states. */

@@ -1,20 +1,20 @@
 /** Redis's commands, each as a function from a key's entry and the operands to a reply and a new entry. */
 import { isTime } from './times.ts';
-import { add, InvalidValue, isNumeric, requireKnown, NotModeled, order, type Value } from './values.ts';
+import { add, InvalidValue, isNumeric, requireKnown, NotModeled, order, type FlowValue } from './values.ts';
 
 /** The members of a set, the fields of a hash, or the members and scores of a sorted set. */
-type Members = ReadonlyMap<string, Value>;
+type Members = ReadonlyMap<string, FlowValue>;
 
-export interface Entry {
+export interface RedisEntry {
   readonly type: 'string' | 'set' | 'hash' | 'sorted set' | 'list';
   /** A text that spells a number is that number. Members are sorted pairs in JSON, so that equal ones are equal. */
-  readonly value: Value;
+  readonly value: FlowValue;
   /** The TTL in seconds, as it was set. */
   readonly ttl: number | null;
 }
 
 export interface RedisCommand {
-  readonly name: CommandName;
+  readonly name: RedisCommandName;
   /** The command's flags in lowercase, such as "nx". */
   readonly options: readonly string[];
   /** Whether the command is between MULTI and EXEC. */
@@ -22,20 +22,24 @@ export interface RedisCommand {
 }
 
 /** Without `written`, the command hasn't touched the key. A null deletes the key. */
-export interface Result {
-  readonly reply: Value;
-  readonly written?: Entry | null;
+export interface RedisResult {
+  readonly reply: FlowValue;
+  readonly written?: RedisEntry | null;
 }
 
-type Command = (entry: Entry | undefined, operands: readonly Value[], options: readonly string[]) => Result;
+type Command = (
+  entry: RedisEntry | undefined,
+  operands: readonly FlowValue[],
+  options: readonly string[],
+) => RedisResult;
 
-function textOf(value: Value | undefined): string | number {
+function textOf(value: FlowValue | undefined): string | number {
   if (value === null || value === undefined)
     throw new NotModeled('a Redis command gets null, which each client treats differently', 'Test the value first.');
   return isNumeric(value) && String(Number(value)) === String(value) ? Number(value) : String(value);
 }
 
-function parseNumber(value: Value | undefined, isInteger = true): number {
+function parseNumber(value: FlowValue | undefined, isInteger = true): number {
   const text = textOf(value);
   if (isTime(text)) throw new NotModeled('a Redis command calculates with a time', 'Use a number.');
   if (typeof text !== 'number' || (isInteger && !Number.isInteger(text)))
@@ -44,25 +48,25 @@ function parseNumber(value: Value | undefined, isInteger = true): number {
   return text;
 }
 
-function valueIn(entry: Entry | undefined, type: Entry['type']): Value {
+function valueIn(entry: RedisEntry | undefined, type: RedisEntry['type']): FlowValue {
   if (entry && entry.type !== type) throw new InvalidValue(`a command for a ${type} meets a ${entry.type}`);
   return entry?.value ?? null;
 }
 
-export const membersIn = (entry: Entry | undefined, type: Entry['type']): Map<string, Value> =>
-  new Map(JSON.parse(String(valueIn(entry, type) ?? '[]')) as [string, Value][]);
+export const membersIn = (entry: RedisEntry | undefined, type: RedisEntry['type']): Map<string, FlowValue> =>
+  new Map(JSON.parse(String(valueIn(entry, type) ?? '[]')) as [string, FlowValue][]);
 
 /** Redis deletes a key with its last member. */
-function withMembers(entry: Entry | undefined, type: Entry['type'], members: Members): Entry | null {
+function withMembers(entry: RedisEntry | undefined, type: RedisEntry['type'], members: Members): RedisEntry | null {
   const pairs = [...members].toSorted(([one], [other]) => (one < other ? -1 : 1));
   return pairs.length > 0 ? { type, value: JSON.stringify(pairs), ttl: entry?.ttl ?? null } : null;
 }
 
-const nameOf = (member: Value | undefined): string => String(requireKnown(textOf(member)));
+const nameOf = (member: FlowValue | undefined): string => String(requireKnown(textOf(member)));
 
 const isRefused = (options: readonly string[], exists: boolean): boolean => options.includes(exists ? 'nx' : 'xx');
 
-const secondsOf = (amount: Value | undefined, options: readonly string[]): number =>
+const secondsOf = (amount: FlowValue | undefined, options: readonly string[]): number =>
   parseNumber(amount) / (options.includes('px') ? 1_000 : 1);
 
 /** A plain SET removes the TTL. */
@@ -84,22 +88,23 @@ const increment =
     return { reply: value, written: { type: 'string', value, ttl: entry?.ttl ?? null } };
   };
 
-const deleted = (entry: Entry | undefined, reply: Value): Result => (entry ? { reply, written: null } : { reply });
+const deleted = (entry: RedisEntry | undefined, reply: FlowValue): RedisResult =>
+  entry ? { reply, written: null } : { reply };
 
 const member =
-  (type: Entry['type']): Command =>
+  (type: RedisEntry['type']): Command =>
   (entry, [name]) => ({ reply: membersIn(entry, type).get(nameOf(name)) ?? null });
 
 const hasMember =
-  (type: Entry['type']): Command =>
+  (type: RedisEntry['type']): Command =>
   (entry, [name]) => ({ reply: Number(membersIn(entry, type).has(nameOf(name))) });
 
 const size =
-  (type: Entry['type']): Command =>
+  (type: RedisEntry['type']): Command =>
   (entry) => ({ reply: membersIn(entry, type).size });
 
 const removeMember =
-  (type: Entry['type']): Command =>
+  (type: RedisEntry['type']): Command =>
   (entry, [name]) => {
     const members = membersIn(entry, type);
     return members.delete(nameOf(name)) ? { reply: 1, written: withMembers(entry, type, members) } : { reply: 0 };
@@ -107,12 +112,12 @@ const removeMember =
 
 /** Replies with whether the member is new. */
 function putMember(
-  entry: Entry | undefined,
-  type: Entry['type'],
+  entry: RedisEntry | undefined,
+  type: RedisEntry['type'],
   name: string,
-  value: Value,
+  value: FlowValue,
   options: readonly string[],
-): Result {
+): RedisResult {
   const members = membersIn(entry, type);
   const old = members.get(name);
   const isWorse = old !== undefined && type === 'sorted set' && options.includes(order(value, old) > 0 ? 'lt' : 'gt');
@@ -121,31 +126,36 @@ function putMember(
   return { reply: Number(old === undefined), written: withMembers(entry, type, members.set(name, value)) };
 }
 
-function addToMember(entry: Entry | undefined, type: Entry['type'], name: string, amount: number): Result {
+function addToMember(
+  entry: RedisEntry | undefined,
+  type: RedisEntry['type'],
+  name: string,
+  amount: number,
+): RedisResult {
   const value = add(parseNumber(membersIn(entry, type).get(name) ?? 0, type === 'hash'), amount);
   return { ...putMember(entry, type, name, value, []), reply: value };
 }
 
-const scoreOf = (value: Value | undefined): Value => (isTime(value) ? value! : parseNumber(value, false));
+const scoreOf = (value: FlowValue | undefined): FlowValue => (isTime(value) ? value! : parseNumber(value, false));
 
 /** A test for one end of a range of scores, such as 5, "(5" or "-inf". @param sign 1 for the lower end, or -1 */
-function parseScoreBound(written: Value | undefined, sign: number): (score: Value) => boolean {
+function parseScoreBound(written: FlowValue | undefined, sign: number): (score: FlowValue) => boolean {
   const text = String(textOf(written));
   if (/^[+-]?inf$/i.test(text)) return () => text.startsWith('-') === sign > 0;
   const bound = scoreOf(text.replace(/^\(/, ''));
   return (score) => (text.startsWith('(') ? sign * order(score, bound) > 0 : sign * order(score, bound) >= 0);
 }
 
-function membersBetween(entry: Entry | undefined, [min, max]: readonly Value[]): readonly string[] {
+function membersBetween(entry: RedisEntry | undefined, [min, max]: readonly FlowValue[]): readonly string[] {
   const bounds = [parseScoreBound(min, 1), parseScoreBound(max, -1)];
   const members = [...membersIn(entry, 'sorted set')];
   return members.filter(([, score]) => bounds.every((admits) => admits(score))).map(([name]) => name);
 }
 
-export const elementsIn = (entry: Entry | undefined): Value[] =>
-  JSON.parse(String(valueIn(entry, 'list') ?? '[]')) as Value[];
+export const elementsIn = (entry: RedisEntry | undefined): FlowValue[] =>
+  JSON.parse(String(valueIn(entry, 'list') ?? '[]')) as FlowValue[];
 
-const withElements = (entry: Entry | undefined, elements: readonly Value[]): Entry | null =>
+const withElements = (entry: RedisEntry | undefined, elements: readonly FlowValue[]): RedisEntry | null =>
   elements.length > 0 ? { type: 'list', value: JSON.stringify(elements), ttl: entry?.ttl ?? null } : null;
 
 const push =
@@ -227,4 +237,4 @@ export const COMMANDS = {
   lrem,
 } as const satisfies Record<string, Command>;
 
-export type CommandName = keyof typeof COMMANDS;
+export type RedisCommandName = keyof typeof COMMANDS;

@@ -16,8 +16,8 @@ import {
   type Segment,
 } from './footprints.ts';
 import { within } from './liveness.ts';
-import type { Move } from './move.ts';
-import type { Expression, Instruction, Program } from './program.ts';
+import type { FlowMove } from './move.ts';
+import type { Expression, Instruction, FlowProgram } from './program.ts';
 import { strengthOf } from './row-locks.ts';
 import { standbysIn } from './standby.ts';
 import { ownAttempt, UNSENT, type Attempt, type World } from './world.ts';
@@ -33,7 +33,7 @@ const PRIVATE: ReadonlySet<Instruction['kind']> = new Set([
 ] as const);
 
 /** Whether steps affect each other only through tables, locks and messages. */
-export function isReducible({ facts, faults, workers }: Program): boolean {
+export function isReducible({ facts, faults, workers }: FlowProgram): boolean {
   return faults.includes('race') && workers.length === 0 && [...facts].every((fact) => fact === 'published');
 }
 
@@ -87,7 +87,13 @@ export class Reduction {
    * Takes enough of the moves.
    * @returns whether work can go on
    */
-  expand(from: Reached, moves: readonly Move[], faults: readonly Move[], mayFail: boolean, into: Reached[]): boolean {
+  expand(
+    from: Reached,
+    moves: readonly FlowMove[],
+    faults: readonly FlowMove[],
+    mayFail: boolean,
+    into: Reached[],
+  ): boolean {
     const { explorer } = this;
     const { attempts } = from.world;
     // A request that is sent early can wait, so it may as well be sent at once.
@@ -145,7 +151,7 @@ export class Reduction {
     return !before || isBuffered ? this.settle(next, mayFail) : reached;
   }
 
-  private takeAll(from: Reached, moves: readonly Move[], into: Reached[]): boolean {
+  private takeAll(from: Reached, moves: readonly FlowMove[], into: Reached[]): boolean {
     let hasProgress = false;
     for (const move of moves) {
       const { length } = into;
@@ -162,7 +168,7 @@ export class Reduction {
    * a lock that could close a deadlock. If it's a consumer's first statement, the message may as well be delivered
    * later.
    */
-  private isIdleWait(before: World, move: Move, { attempts }: World): boolean {
+  private isIdleWait(before: World, move: FlowMove, { attempts }: World): boolean {
     if (!move.isProgress && move.fault !== 'redelivery') return false;
     const attempt = attempts[move.attempt ?? before.attempts.length];
     const transaction = attempt?.transactions[0];

@@ -1,6 +1,6 @@
 /** The commits that a replica may lack: a stale read doesn't see them, and a failover loses them. */
 import type { Environment } from './environment.ts';
-import { TOUCHED, withVersions, type Unreplicated, type Version, type World } from './world.ts';
+import { TOUCHED, withVersions, type Unreplicated, type RowVersion, type World } from './world.ts';
 
 /** How many commits a replica can be behind when it's read, and when it takes over. */
 const MAX_LAG = 6;
@@ -10,7 +10,7 @@ export const backlogOf = ({ unreplicated }: World, box: string): readonly Unrepl
   unreplicated.filter((each) => each.box === box);
 
 /** Remembers what a commit replaced, but only where a run can tell. */
-export function recordCommit(env: Environment, box: string, replaced: readonly Version[], lock = -1): void {
+export function recordCommit(env: Environment, box: string, replaced: readonly RowVersion[], lock = -1): void {
   const { program, world } = env;
   const failsOver = program.stores.get(box)!.losesWrites && program.faults.includes('failover');
   const before = replaced.filter(

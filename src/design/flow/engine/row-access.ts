@@ -1,25 +1,25 @@
 /** One statement's access to rows: the versions that it can see, its locks and its writes. */
 import type { Environment } from './environment.ts';
-import { Evaluator, type Found } from './evaluate.ts';
-import type { StepEvent, Variant } from './events.ts';
-import type { Query, Statement } from './program.ts';
+import { Evaluator, type FoundSlot } from './evaluate.ts';
+import type { StepEvent, StoreVariant } from './events.ts';
+import type { Query, SqlStatement } from './program.ts';
 import { findBlockers, rivalsOf, strengthOf } from './row-locks.ts';
-import type { IndexRange, Row } from './slots.ts';
+import type { IndexRange, StoredRow } from './slots.ts';
 import { begin } from './transactions.ts';
-import { withEntry, type Attempt, type LockRequest, type RowLock, type Transaction, type Version } from './world.ts';
+import { withEntry, type Attempt, type LockRequest, type RowLock, type Transaction, type RowVersion } from './world.ts';
 
-export type Interruption = NonNullable<StepEvent['interruption']>;
+export type StepInterruption = NonNullable<StepEvent['interruption']>;
 
 const PLAN_PARTS = ['index', 'shortcut', 'order'] as const;
 
-export function versionAt(versions: readonly Version[] | undefined, slot: number): Version | undefined {
+export function versionAt(versions: readonly RowVersion[] | undefined, slot: number): RowVersion | undefined {
   if (versions) for (const version of versions) if (version.slot === slot) return version;
   return undefined;
 }
 
 export class RowAccess extends Evaluator {
   readonly attempt: Attempt;
-  readonly statement: Statement;
+  readonly statement: SqlStatement;
   readonly transaction: Transaction;
   readonly isInnoDb: boolean;
   /** The lock that the statement was waiting for, if it has started before. */
@@ -28,11 +28,11 @@ export class RowAccess extends Evaluator {
    * What has interrupted the statement. Once it is set, no more locks are taken. Waiting is too common in a search to
    * be thrown.
    */
-  interruption: Interruption | undefined = undefined;
+  interruption: StepInterruption | undefined = undefined;
   /** How many locks it had when this move last had a chance to end. */
   private locksAtPause: number;
 
-  constructor(env: Environment, attempt: Attempt, statement: Statement) {
+  constructor(env: Environment, attempt: Attempt, statement: SqlStatement) {
     super(env, attempt.request, attempt);
     const { box } = statement.query.table;
     const { level, isInnoDb } = env.program.stores.get(box)!;
@@ -44,15 +44,15 @@ export class RowAccess extends Evaluator {
     this.locksAtPause = this.transaction.locks.length;
   }
 
-  interrupt(reason: Interruption): void {
+  interrupt(reason: StepInterruption): void {
     this.interruption ??= reason;
   }
 
-  choose(count: number, variant: Variant): number {
+  choose(count: number, variant: StoreVariant): number {
     return this.statement.isPlanned && !this.interruption ? this.env.choose(count, variant) : 0;
   }
 
-  takes(variant: Variant): boolean {
+  takes(variant: StoreVariant): boolean {
     return this.choose(2, variant) === 1;
   }
 
@@ -70,7 +70,7 @@ export class RowAccess extends Evaluator {
    * Maybe ends the move here, if something can happen meanwhile: another attempt's step, a delivery or a crash. A
    * request that hasn't been sent yet could have been sent before.
    */
-  pauses(variant: Variant): boolean {
+  pauses(variant: StoreVariant): boolean {
     const { program, world } = this.env;
     const mayMatter =
       world.attempts.length > 1 || world.log.length > 0 || program.faults.some((each) => each.startsWith('crash'));
@@ -80,7 +80,7 @@ export class RowAccess extends Evaluator {
   }
 
   /** Yields sorted rows one by one. Among those that the order leaves open, a limit can get any. */
-  *inSomeOrder(query: Query, sorted: readonly Found[]): Generator<Found> {
+  *inSomeOrder(query: Query, sorted: readonly FoundSlot[]): Generator<FoundSlot> {
     if (query.limit === undefined || query.limit >= sorted.length) return yield* sorted;
     for (let rest = sorted; rest.length > 0;) {
       const [first] = rest;
@@ -91,27 +91,27 @@ export class RowAccess extends Evaluator {
     }
   }
 
-  limited(query: Query, sorted: readonly Found[]): readonly Found[] {
+  limited(query: Query, sorted: readonly FoundSlot[]): readonly FoundSlot[] {
     if (query.limit === undefined || query.isAggregate) return sorted;
-    const found: Found[] = [];
+    const found: FoundSlot[] = [];
     for (const each of this.inSomeOrder(query, sorted)) if (found.push(each) === query.limit) break;
     return found;
   }
 
   /** A row's newest version: the transaction's own, or else the committed one. */
-  latest(slot: number): Row | undefined {
+  latest(slot: number): StoredRow | undefined {
     const { program, world, replica } = this.env;
     return program.slots.row(versionAt(this.transaction.writes, slot)?.row ?? (replica ?? world.rows)[slot]);
   }
 
   /** The version in its snapshot, unless it has written a newer one. */
-  visible(slot: number): Row | undefined {
+  visible(slot: number): StoredRow | undefined {
     const version = versionAt(this.transaction.writes, slot) ?? versionAt(this.transaction.snapshot, slot);
     return version ? this.env.program.slots.row(version.row) : this.latest(slot);
   }
 
   /** What another transaction has written there, and not committed. */
-  draftAt(slot: number): Version | undefined {
+  draftAt(slot: number): RowVersion | undefined {
     for (const { writes } of rivalsOf(this.env, this.transaction)) {
       const draft = versionAt(writes, slot);
       if (draft) return draft;
@@ -119,16 +119,16 @@ export class RowAccess extends Evaluator {
     return undefined;
   }
 
-  draftRowAt(slot: number): Row | undefined {
+  draftRowAt(slot: number): StoredRow | undefined {
     return this.env.program.slots.row(this.draftAt(slot)?.row);
   }
 
   /** The version that its snapshot has of a row that another has changed since. */
-  changeAt(slot: number): Version | undefined {
+  changeAt(slot: number): RowVersion | undefined {
     return versionAt(this.transaction.writes, slot) ? undefined : versionAt(this.transaction.snapshot, slot);
   }
 
-  write(slot: number, row: Row | undefined, replaces: boolean): void {
+  write(slot: number, row: StoredRow | undefined, replaces: boolean): void {
     const { writes } = this.transaction;
     const earlier = versionAt(writes, slot);
     const isReplaced = replaces || earlier?.isReplaced === true;

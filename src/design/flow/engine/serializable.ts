@@ -9,11 +9,11 @@
 import type { Environment } from './environment.ts';
 import { entryOf, sideOf } from './index-ranges.ts';
 import { rivalsOf } from './row-locks.ts';
-import type { Footprint, Transaction, Version } from './world.ts';
+import type { TransactionFootprint, Transaction, RowVersion } from './world.ts';
 
-type Reads = Footprint['reads'];
+type Reads = TransactionFootprint['reads'];
 
-function overlaps({ program: { slots, tables } }: Environment, reads: Reads, writes: readonly Version[]): boolean {
+function overlaps({ program: { slots, tables } }: Environment, reads: Reads, writes: readonly RowVersion[]): boolean {
   return writes.some(({ slot, row: number }) => {
     const [table, row] = [slots.tableOf(slot), slots.row(number)];
     return reads.some((read) => {
@@ -24,7 +24,7 @@ function overlaps({ program: { slots, tables } }: Environment, reads: Reads, wri
   });
 }
 
-function sharesTable({ program: { slots } }: Environment, reads: Reads, writes: readonly Version[]): boolean {
+function sharesTable({ program: { slots } }: Environment, reads: Reads, writes: readonly RowVersion[]): boolean {
   const tables = reads.map((read) => (read < 0 ? slots.range(-1 - read).table : slots.tableOf(read)));
   return writes.some(({ slot }) => tables.includes(slots.tableOf(slot)));
 }
@@ -34,7 +34,7 @@ export function footprintOf(
   env: Environment,
   { reads, writes, concurrent }: Transaction,
   other: Transaction,
-): Footprint {
+): TransactionFootprint {
   return {
     reads,
     writes,
@@ -49,7 +49,7 @@ export function closesChain(env: Environment, { reads, writes, concurrent }: Tra
   return concurrent.some((missed, index) => {
     if (!overlaps(env, reads, missed.writes)) return false;
     // A reader that wrote nothing fits in before both, unless it saw the write that this transaction missed.
-    const isAfter = (other: Footprint): boolean => other.writes.length > 0 || index < other.seen;
+    const isAfter = (other: TransactionFootprint): boolean => other.writes.length > 0 || index < other.seen;
     return (
       missed.hasMissed || concurrent.slice(index).some((other) => isAfter(other) && overlaps(env, other.reads, writes))
     );

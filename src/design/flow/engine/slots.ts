@@ -1,14 +1,14 @@
 /** Numbers keys, rows and values as a search meets them, so that a state is a short list of integers. */
-import { compare, requireKnown, type Value } from './values.ts';
+import { compare, requireKnown, type FlowValue } from './values.ts';
 
-export type Row = readonly Value[];
+export type StoredRow = readonly FlowValue[];
 
 /** The number of the row in a slot that has none. */
 export const ABSENT = 0;
 
 /** One end of a range: values for the first columns of an index. Without values, the range has no end there. */
 export interface Bound {
-  readonly values: Row;
+  readonly values: StoredRow;
   readonly isExclusive: boolean;
 }
 
@@ -23,10 +23,10 @@ export interface IndexRange {
 
 interface Trie {
   number?: number;
-  readonly next: Map<Value, Trie>;
+  readonly next: Map<FlowValue, Trie>;
 }
 
-function nodeAt(root: Trie, path: Row): Trie {
+function nodeAt(root: Trie, path: StoredRow): Trie {
   let node = root;
   for (const value of path) {
     let child = node.next.get(value);
@@ -37,23 +37,23 @@ function nodeAt(root: Trie, path: Row): Trie {
 }
 
 /** The key 1 and the key '1' are the same. */
-const spellingOf = (value: Value): Value => (value === null ? null : String(requireKnown(value)));
+const spellingOf = (value: FlowValue): FlowValue => (value === null ? null : String(requireKnown(value)));
 
 /**
  * Assigns numbers to slots, rows and values. A slot is the place of one key in one table, whether or not a row is
  * there.
  */
 export class Slots {
-  private readonly places: { readonly table: number; readonly key: Row }[] = [];
+  private readonly places: { readonly table: number; readonly key: StoredRow }[] = [];
   private readonly keys: Trie[] = [];
   private readonly sorted: (readonly number[])[] = [];
-  private readonly rows: (Row | undefined)[] = [undefined];
+  private readonly rows: (StoredRow | undefined)[] = [undefined];
   private readonly rowNumbers: Trie = { next: new Map() };
-  private readonly valueNumbers = new Map<Value, number>();
+  private readonly valueNumbers = new Map<FlowValue, number>();
   private readonly ranges: IndexRange[] = [];
   private readonly rangeNumbers = new Map<string, number>();
 
-  at(table: number, key: Row): number {
+  at(table: number, key: StoredRow): number {
     const node = nodeAt((this.keys[table] ??= { next: new Map() }), key.map(spellingOf));
     if (node.number === undefined) {
       node.number = this.places.push({ table, key }) - 1;
@@ -67,7 +67,7 @@ export class Slots {
     return this.sorted[table] ?? [];
   }
 
-  keyOf(slot: number): Row {
+  keyOf(slot: number): StoredRow {
     return this.places[slot]!.key;
   }
 
@@ -80,11 +80,11 @@ export class Slots {
     return this.places[one]!.key.reduce<number>((order, value, at) => order || compare(value, key[at]!), 0);
   }
 
-  row(number: number | undefined): Row | undefined {
+  row(number: number | undefined): StoredRow | undefined {
     return this.rows[number ?? ABSENT];
   }
 
-  numberOfRow(row: Row | undefined): number {
+  numberOfRow(row: StoredRow | undefined): number {
     return row ? (nodeAt(this.rowNumbers, row).number ??= this.rows.push(row) - 1) : ABSENT;
   }
 
@@ -99,11 +99,11 @@ export class Slots {
   }
 
   /** The inverse of `numberOfValue`, for showing a state. */
-  value(number: number): Value {
+  value(number: number): FlowValue {
     return [...this.valueNumbers.keys()][number]!;
   }
 
-  numberOfValue(value: Value): number {
+  numberOfValue(value: FlowValue): number {
     let number = this.valueNumbers.get(value);
     if (number === undefined) this.valueNumbers.set(value, (number = this.valueNumbers.size));
     return number;

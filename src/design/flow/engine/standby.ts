@@ -3,11 +3,11 @@
  * transactions are aborted, the locks of sessions are gone, and the reply to a commit may never arrive.
  */
 import type { FlowEvent } from './events.ts';
-import type { Program } from './program.ts';
+import type { FlowProgram } from './program.ts';
 import type { Attempt, World } from './world.ts';
 
 /** The boxes that can fail over to a standby in a program's runs. */
-export const standbysIn = ({ stores, faults, tables }: Program): readonly string[] =>
+export const standbysIn = ({ stores, faults, tables }: FlowProgram): readonly string[] =>
   faults.includes('failover')
     ? [...new Set(tables.map(({ box }) => box))].filter((box) => stores.get(box)!.hasStandby)
     : [];

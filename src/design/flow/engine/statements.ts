@@ -12,7 +12,7 @@ import {
   uniqueKeysOf,
   type UniqueKey,
 } from './constraints.ts';
-import type { Found } from './evaluate.ts';
+import type { FoundSlot } from './evaluate.ts';
 import { enterIndex, leaveIndexes, lockGapOf } from './index-locks.ts';
 import { PRIMARY } from './index-ranges.ts';
 import { lockLatest } from './innodb.ts';
@@ -20,35 +20,35 @@ import { lockVisible, readSnapshot } from './postgresql.ts';
 import {
   ROWS,
   type Assignment,
-  type Conflict,
+  type OnConflict,
   type Expression,
   type Index,
   type Query,
   type RowMode,
-  type Statement,
+  type SqlStatement,
   type Table,
 } from './program.ts';
-import { RowAccess, versionAt, type Interruption } from './row-access.ts';
+import { RowAccess, versionAt, type StepInterruption } from './row-access.ts';
 import { locksGaps, strengthOf } from './row-locks.ts';
 import { closesChain, mayCloseChain } from './serializable.ts';
-import { ABSENT, type Row } from './slots.ts';
+import { ABSENT, type StoredRow } from './slots.ts';
 import { commit } from './transactions.ts';
-import { InvalidValue, NotModeled, type Value } from './values.ts';
-import { keyOf, type RowLock, type Version } from './world.ts';
+import { InvalidValue, NotModeled, type FlowValue } from './values.ts';
+import { keyOf, type RowLock, type RowVersion } from './world.ts';
 
 const KNOWN_BEFOREHAND: ReadonlySet<string> = new Set(['value', 'variable', 'argument']);
 
 /** An interrupted statement keeps its locks and its snapshot, but none of its writes. */
 export class Execution extends RowAccess {
   /** A subquery that doesn't depend on the row runs once. */
-  private subqueries: Map<Query, readonly Found[]> | undefined = undefined;
+  private subqueries: Map<Query, readonly FoundSlot[]> | undefined = undefined;
   /** What the driver reports, where that isn't the number of rows found. */
   private count: number | undefined = undefined;
   /** Where an insert wants to put its row. */
   private newSlot: number | undefined = undefined;
 
   /** @param live the variables that are read later */
-  run(live: readonly number[]): Interruption | undefined {
+  run(live: readonly number[]): StepInterruption | undefined {
     const { env, attempt, transaction, statement } = this;
     const { query, into } = statement;
     const { writes, locks, level } = transaction;
@@ -81,7 +81,7 @@ export class Execution extends RowAccess {
     return !transaction.isImplicit || commit(env, attempt, transaction) ? undefined : 'serialization';
   }
 
-  protected override find(query: Query): readonly Found[] {
+  protected override find(query: Query): readonly FoundSlot[] {
     const { transaction, statement } = this;
     const { lock } = query;
     // InnoDB also locks what a serializable transaction reads, and the rows that feed a write.
@@ -101,7 +101,7 @@ export class Execution extends RowAccess {
     return (!isLive && this.transaction.time) || this.env.world.clock;
   }
 
-  protected override findInner(query: Query): readonly Found[] {
+  protected override findInner(query: Query): readonly FoundSlot[] {
     if (query.isCorrelated) return this.find(query);
     this.subqueries ??= new Map();
     if (!this.subqueries.has(query)) this.subqueries.set(query, this.find(query));
@@ -121,7 +121,7 @@ export class Execution extends RowAccess {
   }
 
   /** Gives up what only an unfinished statement has. @param writes those before it */
-  private finish(writes: readonly Version[]): void {
+  private finish(writes: readonly RowVersion[]): void {
     const { transaction, newSlot: slot } = this;
     const { table } = this.statement.query;
     const isRow = ({ target, mode }: RowLock): boolean => target === slot && mode === 'update';
@@ -141,7 +141,7 @@ export class Execution extends RowAccess {
     if (transaction.level.reads === 'latest') transaction.snapshot = undefined;
   }
 
-  private results(): readonly [found: readonly Found[], outputs: readonly Value[]] {
+  private results(): readonly [found: readonly FoundSlot[], outputs: readonly FlowValue[]] {
     try {
       const found = this.perform();
       return [found, this.interruption ? [] : this.outputsOf(this.statement.query, found)];
@@ -164,7 +164,7 @@ export class Execution extends RowAccess {
     if (isCertain || (mayAbort && env.takes('cautious abort'))) this.interruption = 'serialization';
   }
 
-  private perform(): readonly Found[] {
+  private perform(): readonly FoundSlot[] {
     const { statement } = this;
     const { table } = statement.query;
     if (statement.kind === 'insert') return this.insert(statement);
@@ -187,7 +187,11 @@ export class Execution extends RowAccess {
     return ordered.map(({ before, row }) => this.update(before, row));
   }
 
-  private insert({ query: { table, where }, values, onConflict }: Statement & { kind: 'insert' }): readonly Found[] {
+  private insert({
+    query: { table, where },
+    values,
+    onConflict,
+  }: SqlStatement & { kind: 'insert' }): readonly FoundSlot[] {
     const computed = this.env.program.slots.row(this.transaction.newRow);
     if (!computed && !this.holds(where)) return [];
     try {
@@ -205,12 +209,12 @@ export class Execution extends RowAccess {
     );
   }
 
-  private valueFor(table: Table, column: number, expression: Expression): Value {
+  private valueFor(table: Table, column: number, expression: Expression): FlowValue {
     const value = this.valueOf(expression);
     return this.isInnoDb && generatesId(table, column, value) ? this.valueOf(table.defaults[column]!) : value;
   }
 
-  private insertRow(table: Table, values: Row, onConflict: Conflict | undefined): readonly Found[] {
+  private insertRow(table: Table, values: StoredRow, onConflict: OnConflict | undefined): readonly FoundSlot[] {
     const row = validateRow(this, table, values);
     if (this.interruption) return [];
     const slot = (this.newSlot = this.slotFor(table, row));
@@ -256,7 +260,7 @@ export class Execution extends RowAccess {
   }
 
   /** PostgreSQL may miss a row that arrives after its look at the conflict's index, and meet it in another one. */
-  private meetsIn({ index, columns }: UniqueKey, duplicate: Found, row: Row): boolean {
+  private meetsIn({ index, columns }: UniqueKey, duplicate: FoundSlot, row: StoredRow): boolean {
     const { statement, transaction } = this;
     if (this.isInnoDb || this.awaited || transaction.level.reads !== 'latest' || this.visible(duplicate.slot))
       return false;
@@ -265,7 +269,7 @@ export class Execution extends RowAccess {
   }
 
   /** Puts a new row into an index. Whoever waits for a gap has no row yet, so it takes the row's lock last. */
-  private enter(table: Table, index: number, slot: number, row: Row): void {
+  private enter(table: Table, index: number, slot: number, row: StoredRow): void {
     if (table.indexes[index]?.isUnique) return claimEntry(this, table, index, row);
     if (index === PRIMARY && (this.has(slot, 'update') || !this.waitFor(slot, 'update'))) return;
     if (this.isInnoDb) enterIndex(this, table, index, row);
@@ -273,7 +277,11 @@ export class Execution extends RowAccess {
   }
 
   /** What an insert does instead, with the row that is in its way. */
-  private resolve(duplicate: Found, excluded: Row, { set, where, countsTwice }: Conflict): readonly Found[] {
+  private resolve(
+    duplicate: FoundSlot,
+    excluded: StoredRow,
+    { set, where, countsTwice }: OnConflict,
+  ): readonly FoundSlot[] {
     const { level } = this.transaction;
     if (set.length > 0) this.lock(duplicate.slot, 'no key update');
     // The statement can't act on a row that its snapshot doesn't have, not even by doing nothing.
@@ -289,7 +297,7 @@ export class Execution extends RowAccess {
   }
 
   /** Applies assignments to a copy of a row. In MySQL, an assignment sees those before it. */
-  private changed(before: Row, set: readonly Assignment[]): Row {
+  private changed(before: StoredRow, set: readonly Assignment[]): StoredRow {
     const { table } = this.statement.query;
     const row = before.slice();
     for (const [column, value] of set)
@@ -298,14 +306,14 @@ export class Execution extends RowAccess {
   }
 
   /** Only a change to a column that others can refer to, or in InnoDB to any index, needs the strongest lock. */
-  private modeFor(before: Row, row: Row): RowMode {
+  private modeFor(before: StoredRow, row: StoredRow): RowMode {
     const isKey = ({ isUnique, where, lowered }: Index): boolean =>
       this.isInnoDb || (isUnique && !where && !lowered?.length);
     const { indexes } = this.statement.query.table;
     return indexes.some((index) => isKey(index) && changes(index.columns, before, row)) ? 'update' : 'no key update';
   }
 
-  private update({ slot, row: before }: Found, row: Row): Found {
+  private update({ slot, row: before }: FoundSlot, row: StoredRow): FoundSlot {
     const { table } = this.statement.query;
     const isReferenced = table.foreignKeys.some(
       (each) => each.parent === table && changes(each.referenced, before, row),
@@ -333,7 +341,7 @@ export class Execution extends RowAccess {
   }
 
   /** The slot for a row. Without a primary key, a row takes its request's first free slot. */
-  private slotFor(table: Table, row: Row): number {
+  private slotFor(table: Table, row: StoredRow): number {
     const { slots } = this.env.program;
     if (table.key.length > 0) return slots.at(table.index, keyOf(table, row));
     for (let number = 0; ; number++) {

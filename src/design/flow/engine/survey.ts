@@ -3,7 +3,7 @@ import type { FlowFault } from '../../../shared/contract/flow/flow.ts';
 import { breachAt, counterexampleAt, quickSearch, type Counterexample, type FlowLimits, type Judge } from './check.ts';
 import { withAllDurations } from './clock.ts';
 import { Explorer } from './explorer.ts';
-import type { Program } from './program.ts';
+import type { FlowProgram } from './program.ts';
 import { fullSearch, type Visit } from './search.ts';
 
 export interface Survey<Damage> {
@@ -16,7 +16,7 @@ export interface Survey<Damage> {
 
 /** @param needsShortest whether somebody reads the runs, which takes a slower search */
 export function survey<Damage>(
-  program: Program,
+  program: FlowProgram,
   judge: Judge<Damage>,
   limits: FlowLimits,
   needsShortest: boolean,

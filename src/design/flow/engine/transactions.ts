@@ -1,15 +1,15 @@
 /** How a transaction begins and ends, and what its commit means for the snapshots of others. */
 import type { Environment } from './environment.ts';
 import { publish } from './messages.ts';
-import type { Level } from './program.ts';
+import type { FlowIsolation } from './program.ts';
 import { recordCommit } from './replication.ts';
 import { closesChain, footprintOf, mayCloseChain } from './serializable.ts';
 import { ABSENT } from './slots.ts';
-import { withVersions, type Attempt, type Footprint, type Transaction, type Version } from './world.ts';
+import { withVersions, type Attempt, type TransactionFootprint, type Transaction, type RowVersion } from './world.ts';
 
 const NONE: readonly never[] = [];
 
-export function begin(attempt: Attempt, box: string, level: Level, isImplicit: boolean): Transaction {
+export function begin(attempt: Attempt, box: string, level: FlowIsolation, isImplicit: boolean): Transaction {
   const transaction: Transaction = {
     box,
     level,
@@ -55,7 +55,7 @@ export function commit(env: Environment, attempt: Attempt, transaction: Transact
   for (const { slot, row } of writes) if (row !== (before[slot] ?? ABSENT)) env.coverage?.noteVersion(slot, row);
   if (env.program.stores.get(box)!.isInnoDb) keepUnpurged(env, replaced);
   recordCommit(env, box, replaced);
-  const footprintFor = (other: Transaction): Footprint | undefined =>
+  const footprintFor = (other: Transaction): TransactionFootprint | undefined =>
     level.watchesReads && other.level.watchesReads ? footprintOf(env, transaction, other) : undefined;
   const isAffected = (other: Transaction): boolean => other.box === box && other.snapshot !== undefined;
   const informed = (other: Transaction): Transaction =>
@@ -67,8 +67,8 @@ export function commit(env: Environment, attempt: Attempt, transaction: Transact
   return true;
 }
 
-function keepUnpurged({ program: { tables, slots }, world }: Environment, replaced: readonly Version[]): void {
-  const hasLostEntry = ({ slot, row }: Version): boolean => {
+function keepUnpurged({ program: { tables, slots }, world }: Environment, replaced: readonly RowVersion[]): void {
+  const hasLostEntry = ({ slot, row }: RowVersion): boolean => {
     const [before, now] = [slots.row(row), slots.row(world.rows[slot])];
     return tables[slots.tableOf(slot)]!.indexes.some(
       ({ isUnique, columns }) => isUnique && before && columns.some((column) => before[column] !== now?.[column]),
@@ -81,7 +81,11 @@ function keepUnpurged({ program: { tables, slots }, world }: Environment, replac
  * Updates another transaction's snapshot after a commit. A snapshot is kept as the difference from the committed rows:
  * the first version that each commit has replaced.
  */
-function afterCommit(other: Transaction, replaced: readonly Version[], footprint: Footprint | undefined): Transaction {
+function afterCommit(
+  other: Transaction,
+  replaced: readonly RowVersion[],
+  footprint: TransactionFootprint | undefined,
+): Transaction {
   const kept = other.snapshot!;
   return {
     ...other,
@@ -102,7 +106,7 @@ function afterCommit(other: Transaction, replaced: readonly Version[], footprint
   };
 }
 
-function streamChange(env: Environment, attempt: Attempt, write: Version): void {
+function streamChange(env: Environment, attempt: Attempt, write: RowVersion): void {
   const { tables, slots } = env.program;
   const { feed, name } = tables[slots.tableOf(write.slot)]!;
   const row = slots.row(write.row);

@@ -1,7 +1,7 @@
 /** Values, how they compare, and exact decimal arithmetic. */
 import { compareTimes, containsInstant, isTime, parseTime, UNKNOWN_TIME } from './times.ts';
 
-export type Value = string | number | boolean | null;
+export type FlowValue = string | number | boolean | null;
 
 /** Thrown where a run leaves what the model covers. The search drops that run, and so can't end in "safe". */
 export class NotModeled extends Error {
@@ -28,18 +28,18 @@ const unknownTime = (): NotModeled =>
   );
 
 /** The value, for use as a key or a name. @throws NotModeled if the search can't tell which others it equals */
-export function requireKnown(value: Value): Value {
+export function requireKnown(value: FlowValue): FlowValue {
   if (value === UNKNOWN_TIME) throw unknownTime();
   return value;
 }
 
-export const isTrue = (value: Value | undefined): boolean => Boolean(value);
+export const isTrue = (value: FlowValue | undefined): boolean => Boolean(value);
 
-export const isNumeric = (value: Value): boolean =>
+export const isNumeric = (value: FlowValue): boolean =>
   typeof value === 'string' ? /^-?\d+(?:\.\d+)?$/.test(value) : value !== null;
 
 /** A total order, with null last. */
-export function compare(one: Value, other: Value): number {
+export function compare(one: FlowValue, other: FlowValue): number {
   if (one === other) return 0;
   if (one === null || other === null) return one === null ? 1 : -1;
   const inTime = isTime(one) || isTime(other) ? compareTimes(one, other) : undefined;
@@ -49,7 +49,7 @@ export function compare(one: Value, other: Value): number {
   return String(one) < String(other) ? -1 : Number(String(one) > String(other));
 }
 
-function orderInTime(one: Value, other: Value): number {
+function orderInTime(one: FlowValue, other: FlowValue): number {
   const result = compareTimes(one, other);
   if (result === undefined) throw unknownTime();
   return result;
@@ -59,7 +59,7 @@ function orderInTime(one: Value, other: Value): number {
  * The search tries two readings of the clock both equal and apart. It doesn't for a time in the first rows, or for an
  * elapsed time and a number, so there it can't rule out that a column rounds them to the same value.
  */
-function compareReadings(one: Value, other: Value): number {
+function compareReadings(one: FlowValue, other: FlowValue): number {
   const result = [one, other].some((each) => typeof each === 'string' && /^[a-z]/i.test(each))
     ? compare(requireKnown(one), requireKnown(other))
     : orderInTime(one, other);
@@ -76,7 +76,7 @@ function compareReadings(one: Value, other: Value): number {
  * Compares two values, and returns 0 if they are equal.
  * @throws NotModeled if servers may differ on that
  */
-export function compareKnown(one: Value, other: Value): number {
+export function compareKnown(one: FlowValue, other: FlowValue): number {
   if (typeof one === 'number' && typeof other === 'number') return one - other;
   if (one !== null && other !== null && (isTime(one) || isTime(other))) return compareReadings(one, other);
   if (one !== other && typeof one === 'string' && typeof other === 'string' && one.trimEnd() === other.trimEnd())
@@ -88,7 +88,7 @@ export function compareKnown(one: Value, other: Value): number {
 }
 
 /** Which of two values comes first. For texts, that's only known where all usual collations agree. */
-export function order(one: Value, other: Value): number {
+export function order(one: FlowValue, other: FlowValue): number {
   if (one !== null && other !== null && (isTime(one) || isTime(other))) return orderInTime(one, other);
   const result = compareKnown(one, other);
   if (result === 0 || typeof one !== 'string' || typeof other !== 'string') return result;
@@ -105,7 +105,7 @@ export function order(one: Value, other: Value): number {
 }
 
 /** The value under MySQL's default collation, which ignores case and accents. */
-export function foldCase(value: Value): Value {
+export function foldCase(value: FlowValue): FlowValue {
   if (typeof value !== 'string') return value;
   if (/^[ -~]*[!-~]$|^$/.test(value)) return value.toLowerCase();
   const plain = value.normalize('NFD').replace(/\p{Mn}/gu, '');

@@ -3,19 +3,19 @@
  * is over once every worker has looked again and found nothing to do, also after each deadline has passed.
  */
 import type { Environment } from './environment.ts';
-import type { Move } from './move.ts';
-import type { Program } from './program.ts';
+import type { FlowMove } from './move.ts';
+import type { FlowProgram } from './program.ts';
 import { ABSENT } from './slots.ts';
 import { hasDueMessages, WAITING, type World } from './world.ts';
 
 /** A run has this many faults at most, each of which can make the workers repeat the work on a row. */
 const REPEATS = 2;
 
-export const hasDuePolls = ({ workers }: Program, { answers }: World): boolean =>
+export const hasDuePolls = ({ workers }: FlowProgram, { answers }: World): boolean =>
   workers.some((worker) => answers[worker] === WAITING);
 
 /** The next deadline that idle workers wait out, in seconds. */
-export function nextWait({ workers, durations }: Program, { waited }: World): number | undefined {
+export function nextWait({ workers, durations }: FlowProgram, { waited }: World): number | undefined {
   return workers.length > 0 ? [...durations.keys()].toSorted((one, other) => one - other)[waited] : undefined;
 }
 
@@ -26,7 +26,7 @@ export const isQuiet = ({ program, world }: Environment): boolean =>
   !hasDuePolls(program, world) &&
   nextWait(program, world) === undefined;
 
-export function wakeWorkers({ workers }: Program, world: World): void {
+export function wakeWorkers({ workers }: FlowProgram, world: World): void {
   world.answers = world.answers.map((answer, request) => (workers.includes(request) ? WAITING : answer));
 }
 
@@ -34,7 +34,7 @@ export function wakeWorkers({ workers }: Program, world: World): void {
  * The same move, after which the workers poll again if it's a fault or has changed something. Workers that never run
  * out of work stop at a limit, so that the run ends and its invariants are checked.
  */
-export function withWaking(move: Move): Move {
+export function withWaking(move: FlowMove): FlowMove {
   const make = (env: Environment): boolean => {
     const { program, world } = env;
     const { rows, log, attempts, clock } = world;
@@ -63,7 +63,7 @@ export function withWaking(move: Move): Move {
 }
 
 /** Enough for the workers to take each of their steps for every row, and again after each fault. */
-function limitOfChanges({ operations, requests, workers, tables }: Program): number {
+function limitOfChanges({ operations, requests, workers, tables }: FlowProgram): number {
   const steps = operations
     .filter(({ trigger }) => trigger.kind === 'poll')
     .flatMap(({ instructions }) => instructions.filter((each) => each.kind === 'step' && each.box !== undefined));

@@ -1,9 +1,9 @@
 /** The state of a search: what is stored, who is at which step, and what each client was told. */
 import { comparable } from './column-types.ts';
 import type { Fingerprints } from './fingerprints.ts';
-import { ROW_MODES, type Level, type Program, type Table } from './program.ts';
-import { ABSENT, type Row } from './slots.ts';
-import type { Value } from './values.ts';
+import { ROW_MODES, type FlowIsolation, type FlowProgram, type Table } from './program.ts';
+import { ABSENT, type StoredRow } from './slots.ts';
+import type { FlowValue } from './values.ts';
 
 /**
  * The answer to a request that hasn't been sent. An answer is an HTTP status, or one of these. A client that is gone
@@ -16,7 +16,7 @@ export const PENDING = 202;
 
 export const isSuccess = (answer: number): boolean => answer >= 200 && answer < 400;
 
-export interface Version {
+export interface RowVersion {
   readonly slot: number;
   readonly row: number;
   /** Whether the row was inserted or deleted, so that the slot's earlier row has no successor. */
@@ -48,9 +48,9 @@ export interface LockRequest extends RowLock {
 }
 
 /** What a serializable transaction read and wrote. */
-export interface Footprint {
+export interface TransactionFootprint {
   readonly reads: readonly number[];
-  readonly writes: readonly Version[];
+  readonly writes: readonly RowVersion[];
   /** Whether it overlooked a write that was committed before its own commit, and whether the server may think so. */
   readonly hasMissed: boolean;
   readonly mayHaveMissed: boolean;
@@ -60,11 +60,11 @@ export interface Footprint {
 
 export interface Transaction {
   readonly box: string;
-  readonly level: Level;
+  readonly level: FlowIsolation;
   /** Whether the transaction lasts for one statement. */
   readonly isImplicit: boolean;
   isAborted: boolean;
-  writes: readonly Version[];
+  writes: readonly RowVersion[];
   locks: readonly RowLock[];
   wants: LockRequest | undefined;
   /** What the optimizer has chosen for each part of its unfinished statement. It has holes. */
@@ -74,11 +74,11 @@ export interface Transaction {
   /** The transaction's reading of the clock, or 0 before it has one. */
   time: number;
   /** The earlier versions of what others have changed since its snapshot, once it has one. */
-  snapshot: readonly Version[] | undefined;
+  snapshot: readonly RowVersion[] | undefined;
   /** The slots that a serializable transaction has read, and each range as -1 - its number. */
   reads: readonly number[];
   /** The serializable transactions that have committed since its snapshot, in order. */
-  concurrent: readonly Footprint[];
+  concurrent: readonly TransactionFootprint[];
 }
 
 /** A lock on a name. */
@@ -99,7 +99,7 @@ export interface Attempt {
   readonly request: number;
   /** The index of the next instruction. */
   next: number;
-  variables: Value[];
+  variables: FlowValue[];
   transactions: readonly Transaction[];
   locks: readonly NamedLock[];
   /** The slots of the Redis keys that it watches, or just `TOUCHED`. */
@@ -116,7 +116,7 @@ export interface Attempt {
   disconnected: string | undefined;
 }
 
-export interface Message {
+export interface QueuedMessage {
   /** The operation that consumes the message, or -1. */
   readonly consumer: number;
   readonly queue: string;
@@ -134,7 +134,7 @@ export interface Message {
 /** A commit that a replica may not have yet. */
 export interface Unreplicated {
   readonly box: string;
-  readonly before: readonly Version[];
+  readonly before: readonly RowVersion[];
   /** The name of the lock that it granted, or -1. */
   readonly lock: number;
 }
@@ -149,12 +149,12 @@ export interface World {
   unreplicated: readonly Unreplicated[];
   attempts: readonly Attempt[];
   /** Every message that was published, in order. */
-  log: readonly Message[];
+  log: readonly QueuedMessage[];
   answers: readonly number[];
   /** How many IDs each request has generated, and after those, each serial column. It has holes. */
   generated: readonly number[];
   /** The rows whose entries in a unique index were deleted. InnoDB keeps those until it purges them. */
-  unpurged: readonly Version[];
+  unpurged: readonly RowVersion[];
   /** The time, in ticks since the start. */
   clock: number;
   /** How many changes the workers have made. */
@@ -170,10 +170,10 @@ export interface World {
   started: number;
 }
 
-export const keyOf = ({ key, types }: Table, row: Row): Row =>
+export const keyOf = ({ key, types }: Table, row: StoredRow): StoredRow =>
   key.map((column) => comparable(types[column]!, row[column]!));
 
-export function firstWorld({ tables, slots, requests, workers }: Program): World {
+export function firstWorld({ tables, slots, requests, workers }: FlowProgram): World {
   const rows: number[] = [];
   for (const table of tables)
     for (const [index, row] of table.rows.entries()) {
@@ -198,7 +198,7 @@ export function firstWorld({ tables, slots, requests, workers }: Program): World
   };
 }
 
-export function withVersions(rows: readonly number[], versions: readonly Version[]): readonly number[] {
+export function withVersions(rows: readonly number[], versions: readonly RowVersion[]): readonly number[] {
   const changed = rows.slice();
   for (const { slot, row } of versions) changed[slot] = row;
   return changed;
@@ -212,7 +212,7 @@ export const withEntry = (sorted: readonly number[], entry: number): readonly nu
 const taskOf = ({ operation, request }: Attempt): number => (operation << 4) | request;
 
 /** Whether a client is waiting for this attempt's answer. */
-export function isAwaited({ operations }: Program, { answers }: World, attempt: Attempt): boolean {
+export function isAwaited({ operations }: FlowProgram, { answers }: World, attempt: Attempt): boolean {
   const isRequest = operations[attempt.operation]!.trigger.kind === 'request';
   return isRequest && !attempt.isAbandoned && answers[attempt.request] === WAITING;
 }
@@ -236,7 +236,7 @@ export function addDeliveries(world: World, index: number, count: number): void 
 export const hasDueMessages = ({ log }: World): boolean => log.some(({ consumer, due }) => consumer >= 0 && due > 0);
 
 /** Encodes a state as integers. Small fields share one. */
-export function encode(program: Program, world: World, into: Fingerprints): void {
+export function encode(program: FlowProgram, world: World, into: Fingerprints): void {
   const { rows, attempts, unreplicated, log } = world;
   let used = rows.length;
   while (used > 0 && !rows[used - 1]) used--;
@@ -260,7 +260,7 @@ export function encode(program: Program, world: World, into: Fingerprints): void
   }
 }
 
-function encodeAttempt({ operations, slots }: Program, attempt: Attempt, into: Fingerprints): void {
+function encodeAttempt({ operations, slots }: FlowProgram, attempt: Attempt, into: Fingerprints): void {
   const { message, disconnected, locks, watched, transactions, variables } = attempt;
   into.push(rankOf(attempt));
   into.push(
@@ -328,7 +328,7 @@ function pushAll(values: readonly number[], into: Fingerprints): void {
   for (const value of values) into.push(value ?? -1);
 }
 
-function pushVersions(versions: readonly Version[], into: Fingerprints): void {
+function pushVersions(versions: readonly RowVersion[], into: Fingerprints): void {
   into.push(versions.length);
   for (const { slot, row, isReplaced, losesKey } of versions) {
     into.push(4 * slot + (losesKey ? 2 : 0) + Number(isReplaced));

@@ -8,14 +8,23 @@ import { isLabeled } from '../capabilities.ts';
 import { UNTYPED, type ColumnType } from '../engine/column-types.ts';
 import type { FunctionName } from '../engine/functions.ts';
 import { findLiveVariables } from '../engine/liveness.ts';
-import type { Assignment, Expression, Operation, Program, Request, Store, Table, Tracked } from '../engine/program.ts';
+import type {
+  Assignment,
+  Expression,
+  FlowOperation,
+  FlowProgram,
+  FlowRequest,
+  Store,
+  Table,
+  Tracked,
+} from '../engine/program.ts';
 import { Slots } from '../engine/slots.ts';
-import { NotModeled, OtherDialect, type Value } from '../engine/values.ts';
+import { NotModeled, OtherDialect, type FlowValue } from '../engine/values.ts';
 import { isMySql, storeOf } from '../stores.ts';
 import { analyzeClockUse } from './clock-use.ts';
-import { CONSTRUCTS, type Construct, type ConstructName, type Server } from './constructs.ts';
+import { CONSTRUCTS, type FlowConstruct, type ConstructName, type DatabaseServer } from './constructs.ts';
 
-export const constant = (value: Value): Expression => ({ kind: 'value', value });
+export const constant = (value: FlowValue): Expression => ({ kind: 'value', value });
 
 export const apply = (name: FunctionName, ...operands: readonly Expression[]): Expression => ({
   kind: 'apply',
@@ -41,7 +50,7 @@ const PERFECT: Store = {
 };
 
 /** Something about a flow that its verdict has to mention. */
-export interface Remark {
+export interface FlowRemark {
   readonly message: string;
   readonly line: number | undefined;
 }
@@ -72,8 +81,8 @@ export interface MissingColumn {
 export class Assembly {
   readonly boxes: Boxes;
   readonly tables: Table[] = [];
-  readonly operations: Omit<Operation, 'live'>[] = [];
-  readonly requests: Request[] = [];
+  readonly operations: Omit<FlowOperation, 'live'>[] = [];
+  readonly requests: FlowRequest[] = [];
   /** The host of each operation by name, even if the operation has no statements yet. */
   readonly hosts = new Map<string, Host>();
   /** The ids of the boxes on the paths that the candidate has confirmed. */
@@ -102,9 +111,9 @@ export class Assembly {
   /** What keeps a search without a failure from meaning "safe". */
   readonly notModeled: NotModeled[] = [];
   /** What the compiler has taken for granted. */
-  readonly assumptions: Remark[] = [];
+  readonly assumptions: FlowRemark[] = [];
   /** What is assigned above the operations. A question's own statements and invariants don't see it. */
-  readonly constants = new Map<string, Value>();
+  readonly constants = new Map<string, FlowValue>();
   /** The labels of each enum. */
   readonly enums = new Map<string, readonly string[]>();
   /** The columns of each unique constraint that has a name. */
@@ -122,13 +131,13 @@ export class Assembly {
   }
 
   /** The server whose SQL a box speaks, if it's a SQL database. */
-  serverOf(id: string | undefined): Server | undefined {
+  serverOf(id: string | undefined): DatabaseServer | undefined {
     const box = this.boxes.get(id);
     if (box?.kind !== 'database') return undefined;
     return isMySql(box) ? 'MySQL' : 'PostgreSQL';
   }
 
-  isLabeledAs(id: string | undefined, server: Server): boolean {
+  isLabeledAs(id: string | undefined, server: DatabaseServer): boolean {
     return this.serverOf(id) === server && isLabeled(this.boxes.get(id)!, /postgres|mysql/i);
   }
 
@@ -137,7 +146,7 @@ export class Assembly {
    * SQL for a database whose product isn't named.
    */
   use(name: ConstructName, box: string | undefined, line: number | undefined): void {
-    const { servers, instead }: Construct = CONSTRUCTS[name];
+    const { servers, instead }: FlowConstruct = CONSTRUCTS[name];
     const server = this.serverOf(box);
     if (line === undefined || !server || servers.includes(server) || !this.isLabeledAs(box, server)) return;
     const reason = `the flow uses ${servers[0]}'s "${name}" in ${server}`;
@@ -201,7 +210,7 @@ export class Assembly {
     return this.table(name);
   }
 
-  finish(faults: readonly FlowFault[]): Program {
+  finish(faults: readonly FlowFault[]): FlowProgram {
     const { tables, requests, queues, variables, facts, boxes } = this;
     const followers = this.operations.filter(({ trigger }) => trigger.kind === 'message');
     const carried = followers.flatMap((each) => findLiveVariables(each, [])[0]!);

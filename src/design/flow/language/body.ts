@@ -2,7 +2,7 @@
 import { UserError } from '../../../shared/util/user-error.ts';
 import { arrayOf } from '../engine/functions.ts';
 import { within } from '../engine/liveness.ts';
-import { FAILURES, type Expression, type Failure, type Label, type StatementStart } from '../engine/program.ts';
+import { FAILURES, type Expression, type FlowFailure, type Label, type StatementStart } from '../engine/program.ts';
 import { readStatus } from './answers.ts';
 import { parseItems } from './arguments.ts';
 import { apply, constant } from './assembly.ts';
@@ -13,7 +13,7 @@ import { clientCallIn, isLua, nestedCallIn, withPlainRedisCalls } from './client
 import { compileAck, compileReceive, readReceive, withoutCommandObject, withoutSdkCall } from './clients/services.ts';
 import { SqlConnections } from './clients/sql-connections.ts';
 import { completeResult, isDeferredRollback, readDriverCall, readTransactionCall, takeFetch } from './clients/sql.ts';
-import { readCondition, subjectsIn, withoutStatusTest, type Condition } from './conditions.ts';
+import { readCondition, subjectsIn, withoutStatusTest, type FlowCondition } from './conditions.ts';
 import { evaluateConstant } from './constants.ts';
 import { requireNoEffect, requirePlain } from './discarded.ts';
 import { compileQuery, isQuery } from './dynamodb-query.ts';
@@ -22,7 +22,7 @@ import { compileItemCall, isItemCall, readItemCall } from './dynamodb.ts';
 import { LAST_ERROR, ROW_COUNT, type Emitter, type Guard } from './emitter.ts';
 import { stateOf, withoutLookupTests } from './lookups.ts';
 import { readLoop, type Loop } from './loops.ts';
-import { OPENER, parseOutline, splitAt, type Sentence } from './outline.ts';
+import { OPENER, parseOutline, splitAt, type OutlineNode } from './outline.ts';
 import { compileRedis } from './redis-steps.ts';
 import { COMMAND_NAMES, ensureKeyspace, refuseOtherCommands, takeCommand } from './redis.ts';
 import { afterIdleCall, expandDestructuring, goResultIn, plainStatement } from './service-code.ts';
@@ -81,7 +81,7 @@ interface Fallible {
 
 /** The statements of a "finally:", and where an error in them leads. */
 interface Cleanup {
-  readonly sentences: readonly Sentence[];
+  readonly sentences: readonly OutlineNode[];
   readonly handler: Label | undefined;
 }
 
@@ -93,7 +93,7 @@ interface Round {
 }
 
 /** In `if (taken) return 409; redis.incr(k)`, the rest of the line belongs to the "if", and would never run. */
-function refuseAfterReturn({ text, row }: Sentence, next: Sentence | undefined): void {
+function refuseAfterReturn({ text, row }: OutlineNode, next: OutlineNode | undefined): void {
   if (!/^return\b/i.test(text) || !next || next.row !== row) return;
   if (!/^(?:return|rollback|retry|stop|ack|commit|else|otherwise)\b/i.test(next.text))
     throw new UserError(
@@ -109,7 +109,7 @@ export class Body {
   private readonly transactions: Transactions;
   private readonly sqlConnections: SqlConnections;
   private readonly redisConnections: RedisConnections;
-  private sentences: readonly Sentence[] = [];
+  private sentences: readonly OutlineNode[] = [];
   private hasProblems = false;
   /** The cleanups around the current statement, the outermost first. */
   private cleanups: readonly Cleanup[] = [];
@@ -134,7 +134,7 @@ export class Body {
   }
 
   /** Compiles a whole operation, which succeeds if it reaches its end. */
-  compile(sentences: readonly Sentence[]): void {
+  compile(sentences: readonly OutlineNode[]): void {
     const { out } = this;
     this.sentences = sentences;
     out.silentStep(true).leads = true;
@@ -156,7 +156,7 @@ export class Body {
     this.out.expand(() => new Body(this.out).block(parseOutline(lines)));
   }
 
-  private block(sentences: readonly Sentence[]): void {
+  private block(sentences: readonly OutlineNode[]): void {
     const rest = [...sentences];
     for (let sentence; (sentence = rest.shift());) {
       const current = sentence;
@@ -165,7 +165,7 @@ export class Body {
     }
   }
 
-  private statement(written: Sentence, rest: Sentence[]): void {
+  private statement(written: OutlineNode, rest: OutlineNode[]): void {
     const { out } = this;
     const text = out.isExpanding ? written.text : withoutCommandObject(plainStatement(written.text));
     const sentence = { ...written, text };
@@ -186,7 +186,7 @@ export class Body {
   }
 
   /** In Go, a request goes on after an error that it doesn't test. */
-  private keepGoError(result: string, call: string, rest: Sentence[]): void {
+  private keepGoError(result: string, call: string, rest: OutlineNode[]): void {
     const [next] = rest;
     if (!next || !/\berr\b/.test(next.text)) this.catchErrors(FAILURES);
     else if (NIL_IS_ERROR.test(clientCallIn(call)?.command ?? ''))
@@ -194,7 +194,7 @@ export class Body {
   }
 
   /** @param rest the sentences after it, from which it takes its "else" or "catch" */
-  private compound(sentence: Sentence, rest: Sentence[]): void {
+  private compound(sentence: OutlineNode, rest: OutlineNode[]): void {
     const { text, children } = sentence;
     const loop = LOOP.test(text)
       ? readLoop(text, (bound) => Number(evaluateConstant(this.out.expression(bound))))
@@ -223,7 +223,7 @@ export class Body {
     else throw new UserError(`Can't read "${text}" before a block.`, 'Move it into the block.');
   }
 
-  private branch({ text, line, children }: Sentence, rest: Sentence[]): void {
+  private branch({ text, line, children }: OutlineNode, rest: OutlineNode[]): void {
     const { out } = this;
     let condition = constant(true);
     this.guard(line, () => (condition = this.condition(text.replace(/^\w+ */, ''), /^unless/i.test(text))));
@@ -260,7 +260,7 @@ export class Body {
     if (line !== undefined && !this.out.isExpanding) this.out.emit({ kind: 'branch', text, line, isLimit });
   }
 
-  private read(condition: string, variables: ReadonlySet<string> = this.out.known): Condition {
+  private read(condition: string, variables: ReadonlySet<string> = this.out.known): FlowCondition {
     const { assembly, steps } = this.out;
     return readCondition(
       condition,
@@ -311,7 +311,7 @@ export class Body {
   }
 
   /** Lets the last statement go on here after these errors. */
-  private catchErrors(failures: readonly Failure[]): void {
+  private catchErrors(failures: readonly FlowFailure[]): void {
     const { out, last } = this;
     if (!last) return;
     this.expect(last.step, failures);
@@ -336,7 +336,7 @@ export class Body {
   }
 
   /** Tells a step which of its errors the flow catches. */
-  private expect(step: StatementStart, failures: readonly Failure[]): void {
+  private expect(step: StatementStart, failures: readonly FlowFailure[]): void {
     if (failures.includes('deadlock')) step.handlesDeadlock = true;
     if (failures.includes('timeout') && step.faults.includes('decline'))
       for (const each of this.out.moveStarts(step)) each.faults.push('no response', 'late call');
@@ -348,7 +348,7 @@ export class Body {
       this.out.onlyIf(apply('is', thrown, constant(error)), () => this.out.emit({ kind: 'fail', error }));
   }
 
-  private unroll({ variable, values, condition }: Loop, children: readonly Sentence[]): void {
+  private unroll({ variable, values, condition }: Loop, children: readonly OutlineNode[]): void {
     const { out } = this;
     if (this.round) throw new UserError("A loop can't be inside another.", 'Write out the inner one.');
     const after = out.label();
@@ -372,7 +372,7 @@ export class Body {
   }
 
   /** A "finally:" is compiled once for each way out of its "try:". Only a crash skips it. */
-  private tryWithCleanup(children: readonly Sentence[], rest: Sentence[]): void {
+  private tryWithCleanup(children: readonly OutlineNode[], rest: OutlineNode[]): void {
     const { out, cleanups } = this;
     const index = rest.findIndex(({ text }) => !CATCH.test(text));
     if (!FINALLY.test(rest[index]?.text ?? '')) return this.tryBlock(children, rest);
@@ -405,7 +405,7 @@ export class Body {
     [out.handler, out.source, this.cleanups] = [handler, source, cleanups];
   }
 
-  private tryBlock(children: readonly Sentence[], rest: Sentence[]): void {
+  private tryBlock(children: readonly OutlineNode[], rest: OutlineNode[]): void {
     const { out } = this;
     const [outer, handler, after, first] = [out.handler, out.label(), out.label(), out.steps.length];
     out.handler = handler;
@@ -437,7 +437,7 @@ export class Body {
   }
 
   /** A script in Redis, which never rolls back, or a write transaction in DynamoDB. */
-  private atomic(sentence: Sentence): void {
+  private atomic(sentence: OutlineNode): void {
     const { out } = this;
     let step: StatementStart;
     if (/transact/i.test(sentence.text)) {
@@ -679,7 +679,7 @@ export class Body {
     const { out } = this;
     const [verb, rest = ''] = splitAt(text, / /);
     if (verb === 'goto') out.emit({ kind: 'jump', to: out.label(rest) });
-    else if (verb === 'fail') out.emit({ kind: 'fail', error: rest.slice(1, -1) as Failure });
+    else if (verb === 'fail') out.emit({ kind: 'fail', error: rest.slice(1, -1) as FlowFailure });
     else if (verb === 'note') {
       const parser = out.parser(rest);
       out.emit({ kind: 'note', values: parser.tokens.list(() => parser.expression()) });

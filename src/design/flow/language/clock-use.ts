@@ -1,7 +1,7 @@
 /** Finds where a flow depends on the clock. Most only store the time, and readings would multiply their states. */
 import { MAX_DURATIONS, noteDuration } from '../engine/clock.ts';
 import { expressionsOf, within } from '../engine/liveness.ts';
-import type { Assignment, Instruction, Operation, Program, Table } from '../engine/program.ts';
+import type { Assignment, Instruction, FlowOperation, FlowProgram, Table } from '../engine/program.ts';
 import { parseTime } from '../engine/times.ts';
 
 function assignmentsOf(instruction: Instruction): readonly Assignment[] {
@@ -21,9 +21,9 @@ const readsClock = (instruction: Instruction): boolean =>
     .some((each) => each.kind === 'clock' && !each.isUnread);
 
 export function analyzeClockUse(
-  operations: readonly Operation[],
-  { tables, stores }: Pick<Program, 'tables' | 'stores'>,
-): Pick<Program, 'timed' | 'durations'> {
+  operations: readonly FlowOperation[],
+  { tables, stores }: Pick<FlowProgram, 'tables' | 'stores'>,
+): Pick<FlowProgram, 'timed' | 'durations'> {
   const timed = new Set<Instruction>();
   for (const { instructions } of operations) {
     let begin: Instruction | undefined;

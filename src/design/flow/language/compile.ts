@@ -7,16 +7,16 @@ import type { Box } from '../../run/design.ts';
 import type { Boxes } from '../boxes.ts';
 import { can } from '../capabilities.ts';
 import { within } from '../engine/liveness.ts';
-import type { Program, Trigger } from '../engine/program.ts';
-import type { Value } from '../engine/values.ts';
+import type { FlowProgram, Trigger } from '../engine/program.ts';
+import type { FlowValue } from '../engine/values.ts';
 import { isUnordered } from '../stores.ts';
 import { CLIENTS } from '../wording.ts';
 import { Assembly, type MissingColumn, quoted } from './assembly.ts';
 import { Body } from './body.ts';
 import { Emitter, type Guard } from './emitter.ts';
 import { Hosts } from './hosts.ts';
-import { readHeading, type Heading } from './heading.ts';
-import { readInvariant, type Invariant } from './invariants.ts';
+import { readHeading, type OperationHeading } from './heading.ts';
+import { readInvariant, type FlowInvariant } from './invariants.ts';
 import { dedentLines, parseOutline, unquoted, type SourceLine } from './outline.ts';
 import { storeFor } from './schema.ts';
 import { readReceive } from './clients/services.ts';
@@ -26,7 +26,7 @@ import { ensureQueue, hasLookup } from './services.ts';
 import { addColumns, setUp } from './setup.ts';
 import { addWorkers, checkWorkers } from './workers.ts';
 
-export interface Source {
+export interface FlowSource {
   readonly lines: readonly SourceLine[];
   /** The tables, operations and invariants of the question. An operation without statements is left to the flow. */
   readonly given: string;
@@ -38,15 +38,15 @@ export interface Source {
   readonly extra?: ReadonlyMap<string, number> | undefined;
 }
 
-export interface Compilation {
+export interface FlowCompilation {
   readonly assembly: Assembly;
-  readonly invariants: readonly Invariant[];
+  readonly invariants: readonly FlowInvariant[];
   readonly problems: readonly FlowProblem[];
   /** The compiled program, unless there are problems. */
-  readonly program: Program | undefined;
+  readonly program: FlowProgram | undefined;
 }
 
-interface Draft extends Heading {
+interface Draft extends OperationHeading {
   readonly line: number | undefined;
   readonly body: readonly SourceLine[];
 }
@@ -58,13 +58,13 @@ export const linesOf = (given: string): readonly SourceLine[] =>
   given.split('\n').map((text) => ({ text, line: undefined }));
 
 /** A question's tables have only the columns that its rules need, so an insert may bring others from the data model. */
-export function compileStatements(source: Source, boxes: Boxes): Compilation {
+export function compileStatements(source: FlowSource, boxes: Boxes): FlowCompilation {
   const first = compileWith([], source, boxes);
   const { missingColumns } = first.assembly;
   return missingColumns.length > 0 && source.given !== '' ? compileWith(missingColumns, source, boxes) : first;
 }
 
-function compileWith(columns: readonly MissingColumn[], source: Source, boxes: Boxes): Compilation {
+function compileWith(columns: readonly MissingColumn[], source: FlowSource, boxes: Boxes): FlowCompilation {
   const problems: FlowProblem[] = [];
   const guard: Guard = (line, compile) => {
     try {
@@ -100,7 +100,7 @@ function compileWith(columns: readonly MissingColumn[], source: Source, boxes: B
     guard(draft.line, () => addOperation(top, draft, trigger, drafts, source, guard));
   for (const { message, line = source.firstLine } of assembly.missingArrows)
     if (problems.every((each) => each.line !== line)) problems.push({ message, line });
-  const invariants: Invariant[] = [];
+  const invariants: FlowInvariant[] = [];
   if (problems.length === 0) {
     for (const [draft, trigger] of triggers) guard(draft.line, () => checkFed(assembly, draft, trigger));
     checkClients(assembly, guard);
@@ -191,7 +191,7 @@ function readDrafts(
   return drafts.toSorted((one, other) => rankOf(one) - rankOf(other));
 }
 
-const isForClients = ({ source, polled, isLast }: Heading): boolean =>
+const isForClients = ({ source, polled, isLast }: OperationHeading): boolean =>
   source === undefined && polled === undefined && !isLast;
 
 function compileTrigger({ assembly, service }: Emitter, { source, polled, isLast, isSingleWriter }: Draft): Trigger {
@@ -216,7 +216,7 @@ function addOperation(
   draft: Draft,
   trigger: Trigger,
   all: readonly Draft[],
-  { effect, extra }: Source,
+  { effect, extra }: FlowSource,
   guard: Guard,
 ): void {
   const { assembly } = top;
@@ -271,7 +271,7 @@ function addOperation(
         `A search covers at most ${CLIENTS.length} requests.`,
         'Two of a kind are enough for most races.',
       );
-    const values = new Map<string, Value>([
+    const values = new Map<string, FlowValue>([
       ['user', client],
       ['request_id', `request-${number + 1}`],
       ['_request', number],

@@ -1,9 +1,9 @@
 /** The ways in which people ask how the last statement went, as expressions. */
 import { UserError } from '../../../shared/util/user-error.ts';
-import { FAILURES, type Failure } from '../engine/program.ts';
+import { FAILURES, type FlowFailure } from '../engine/program.ts';
 import { replaceUnquoted, unquoted } from './outline.ts';
 
-const VIOLATIONS: readonly Failure[] = ['constraint', 'duplicate', 'not null', 'foreign key'];
+const VIOLATIONS: readonly FlowFailure[] = ['constraint', 'duplicate', 'not null', 'foreign key'];
 
 /** Asking whether a statement failed isn't meant to handle the loss of the whole transaction. */
 const OF_STATEMENT = FAILURES.filter((each) => each !== 'disconnected');
@@ -14,7 +14,7 @@ const CHANGED = '(?: (?:was|were))?(?: (?:updated|affected|changed|matched|inser
 const phrase = (pattern: string): RegExp => new RegExp(`(?<![\\w.:]|[=<>] )(?:${pattern})(?![\\w.(])`, 'i');
 
 /** Asking for an error also catches it. */
-const PHRASES: readonly (readonly [RegExp, meaning: string, catches: readonly Failure[]])[] = [
+const PHRASES: readonly (readonly [RegExp, meaning: string, catches: readonly FlowFailure[]])[] = [
   [phrase('serialization[ _]?(?:failure|error|conflict)|40001'), "(_error = 'serialization')", ['serialization']],
   [phrase('deadlock(?:[ _]?detected)?|40P01'), "(_error = 'deadlock')", ['deadlock']],
   [
@@ -67,7 +67,7 @@ const MYSQL_SERIALIZATION: (typeof PHRASES)[number] = [PHRASES[0]![0], "(_error 
  */
 const CODE_TEST =
   /\b(?:e|err|error|ex|exc)\.(?:name|type|code|pgcode|sqlstate|response\[['"]Error['"]\]\[['"]Code['"]\]) ?(!?)=+ ?['"](\w+)['"]/g;
-const CODES = new Map<string, Failure>([
+const CODES = new Map<string, FlowFailure>([
   ['ConditionalCheckFailedException', 'constraint'],
   ['TransactionCanceledException', 'constraint'],
   ['23505', 'duplicate'],
@@ -112,9 +112,9 @@ export function subjectsIn(condition: string): readonly string[] {
   return Array.from(unquoted(condition).matchAll(outcome), ([, subject]) => subject!.toLowerCase());
 }
 
-export interface Condition {
+export interface FlowCondition {
   readonly text: string;
-  readonly catches: readonly Failure[];
+  readonly catches: readonly FlowFailure[];
 }
 
 /**
@@ -122,11 +122,11 @@ export interface Condition {
  * @param variables which keep their own meaning
  * @param isMySql whether a deadlock counts as a serialization failure, as MySQL's SQLSTATE says
  */
-export function readCondition(written: string, variables: ReadonlySet<string>, isMySql: boolean): Condition {
+export function readCondition(written: string, variables: ReadonlySet<string>, isMySql: boolean): FlowCondition {
   let text = withoutErrorCodes(written, variables).replace(/['"]Item['"] (not )?in (\w+)/g, '($1$2.item)');
   if (/[A-Z]/.test(text)) for (const [name, words] of EXCEPTIONS) text = replaceUnquoted(text, name, words);
   if (text === 'err != nil' && !variables.has('err')) text = 'error';
-  const catches: Failure[] = [];
+  const catches: FlowFailure[] = [];
   for (const [pattern, meaning, failures] of isMySql ? [MYSQL_SERIALIZATION, ...PHRASES] : PHRASES) {
     const match = pattern.exec(unquoted(text));
     if (!match || variables.has(match[0].toLowerCase())) continue;

@@ -5,14 +5,14 @@ import { lastSerialOf } from '../engine/evaluate.ts';
 import { FUNCTIONS } from '../engine/functions.ts';
 import type { Expression } from '../engine/program.ts';
 import { instant } from '../engine/times.ts';
-import { NotModeled, type Value } from '../engine/values.ts';
+import { NotModeled, type FlowValue } from '../engine/values.ts';
 
 /**
  * Evaluates a constant expression.
  * @param id what a generated ID stands for
  * @throws UserError if it isn't known before a run
  */
-export function evaluateConstant(expression: Expression, id?: string): Value {
+export function evaluateConstant(expression: Expression, id?: string): FlowValue {
   if (expression.kind === 'value') return expression.value;
   if (expression.kind === 'clock') return instant(0);
   if (expression.kind === 'serial') return lastSerialOf(expression.table, expression.column) + 1;

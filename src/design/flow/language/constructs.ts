@@ -9,7 +9,7 @@
 
 export const SERVERS = ['PostgreSQL', 'MySQL', 'Redis'] as const;
 
-export type Server = (typeof SERVERS)[number];
+export type DatabaseServer = (typeof SERVERS)[number];
 
 export const PARTS = [
   'statement',
@@ -28,29 +28,29 @@ export const PARTS = [
   'command',
 ] as const;
 
-export interface Construct {
+export interface FlowConstruct {
   readonly part: (typeof PARTS)[number];
   readonly samples: readonly string[];
-  readonly servers: readonly Server[];
+  readonly servers: readonly DatabaseServer[];
   /** What to write on the other SQL server. */
   readonly instead?: string;
   /** The literals that `{w}` stands for, if the construct is a type. */
   readonly values?: readonly string[];
 }
 
-const sql = (part: Construct['part'], ...samples: string[]): Construct => ({
+const sql = (part: FlowConstruct['part'], ...samples: string[]): FlowConstruct => ({
   part,
   samples,
   servers: ['PostgreSQL', 'MySQL'],
 });
 
-const only = (server: Server, construct: Construct, instead: string): Construct => ({
+const only = (server: DatabaseServer, construct: FlowConstruct, instead: string): FlowConstruct => ({
   ...construct,
   servers: [server],
   instead,
 });
 
-const type = (values: readonly string[], ...samples: string[]): Construct => ({
+const type = (values: readonly string[], ...samples: string[]): FlowConstruct => ({
   ...sql('other type', ...samples),
   values,
 });
@@ -59,7 +59,7 @@ const WORDS = ["'a'", "'A'", "'á'", "'b'"];
 const TIMES = ["'2026-01-31'", "'2026-01-31 00:00:00'", "'2026-01-31 09:30:00'", "'2026-01-31T09:30:00.0'"];
 const UUID = 'a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11';
 
-const redis = (...samples: string[]): Construct => ({ part: 'command', samples, servers: ['Redis'] });
+const redis = (...samples: string[]): FlowConstruct => ({ part: 'command', samples, servers: ['Redis'] });
 
 export const CONSTRUCTS = {
   select: sql(
@@ -502,11 +502,11 @@ export const CONSTRUCTS = {
     'lmove {key} l left right',
   ),
   'WATCH, UNWATCH, MULTI, EXEC': redis('watch {key}', 'unwatch'),
-} as const satisfies Record<string, Construct>;
+} as const satisfies Record<string, FlowConstruct>;
 
 export type ConstructName = keyof typeof CONSTRUCTS;
 
-export interface Refusal {
+export interface UnsupportedConstruct {
   /** Any of these phrases marks the refused construct. */
   readonly words: readonly string[];
   readonly subject: string;
@@ -516,7 +516,7 @@ export interface Refusal {
 const NO_EQUIVALENT = 'It can change the verdict, so test this flow on your database.';
 
 /** What people write, and the race finder doesn't take. A remedy has to keep the meaning, or say that it can't. */
-export const REFUSALS: readonly Refusal[] = [
+export const REFUSALS: readonly UnsupportedConstruct[] = [
   {
     words: ['join'],
     subject: 'joins',
@@ -563,7 +563,7 @@ export const REFUSALS: readonly Refusal[] = [
 ];
 
 /** The refused commands of Redis and DynamoDB, by their names. */
-export const REFUSED_COMMANDS: readonly Refusal[] = [
+export const REFUSED_COMMANDS: readonly UnsupportedConstruct[] = [
   {
     words:
       'zrange zrevrange zrangebyscore zrevrangebyscore zpopmin zpopmax lrange smembers sinter sunion hkeys hvals mget keys'.split(

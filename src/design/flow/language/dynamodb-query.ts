@@ -1,7 +1,7 @@
 /** Compiles DynamoDB's Query, which reads the items of one partition in the order of their sort keys. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import { within } from '../engine/liveness.ts';
-import type { Expression, Query, Statement } from '../engine/program.ts';
+import type { Expression, Query, SqlStatement } from '../engine/program.ts';
 import { apply, constant } from './assembly.ts';
 import { plainDynamoCall } from './clients/dynamodb.ts';
 import { parserForCall } from './dynamodb-values.ts';
@@ -68,7 +68,7 @@ export function compileQuery(out: Emitter, text: string, target = 'items'): void
   const { query, isConsistent } = readQuery(out, text);
   const { table } = query;
   out.step(table.box);
-  const statement: Statement = {
+  const statement: SqlStatement = {
     kind: 'select',
     query: { ...query, outputs: readAllAttributes(table) },
     into: table.columns.map((column) => out.define(`${target}.${column}`)),

@@ -7,14 +7,14 @@ import { apply } from './assembly.ts';
 import { requireNoEffect, requirePlain } from './discarded.ts';
 import { compileItemCall, isItemCall, readItemCall, type ItemCall } from './dynamodb.ts';
 import type { Emitter, Guard } from './emitter.ts';
-import type { Sentence } from './outline.ts';
+import type { OutlineNode } from './outline.ts';
 import { refuseOtherCommands } from './redis.ts';
 
 const ACTION = /^(?:(?:get|put|update|delete)(?:_?item)?|condition_?check)\b/i;
 const TOKEN = /\(client_?request_?token ?(?:=|: )? ?(.+)\)$|client_?request_?token ?(?:=|: )? ?(.+)$/i;
 
 /** Turns the list in `TransactWriteItems([Put …, {Update: {…}}])` into the block that it stands for. */
-export function withListedActions(out: Emitter, sentence: Sentence): Sentence {
+export function withListedActions(out: Emitter, sentence: OutlineNode): OutlineNode {
   const [, verb, rest = ''] = /^([\w.]*transact\w*) ?(\(.*)$/i.exec(sentence.text) ?? [];
   const options = spread(parseItems(rest) ?? []);
   const list = options.find((option) => parseEntry(option)[1].startsWith('['));
@@ -44,13 +44,13 @@ export function withListedActions(out: Emitter, sentence: Sentence): Sentence {
  */
 export function compileWriteTransaction(
   out: Emitter,
-  sentence: Sentence,
+  sentence: OutlineNode,
   guard: Guard,
   expand: (statements: readonly string[]) => void,
 ): StatementStart {
   refuseOtherCommands(sentence.text);
   requirePlain(out, sentence.text.replace(TOKEN, '').replace(/^.*?transact\w*/i, ''), "a transaction's heading");
-  const actions = new Map<Sentence, ItemCall>();
+  const actions = new Map<OutlineNode, ItemCall>();
   for (const child of sentence.children) guard(child.line, () => actions.set(child, readAction(out, child)));
   out.source = sentence;
   const box = [...actions.values()][0]?.table.box;
@@ -81,7 +81,7 @@ export function compileWriteTransaction(
   return step;
 }
 
-function readAction(out: Emitter, sentence: Sentence): ItemCall {
+function readAction(out: Emitter, sentence: OutlineNode): ItemCall {
   out.source = sentence;
   // The API calls them Put, Update and Delete here.
   const text = sentence.text.replace(/^(put|update|delete)(?=[ (])/i, '$1Item');

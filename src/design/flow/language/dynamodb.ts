@@ -4,7 +4,7 @@
  */
 import { UserError } from '../../../shared/util/user-error.ts';
 import { within } from '../engine/liveness.ts';
-import type { Assignment, Expression, Failure, Query, Statement, Table } from '../engine/program.ts';
+import type { Assignment, Expression, FlowFailure, Query, SqlStatement, Table } from '../engine/program.ts';
 import { apply, constant } from './assembly.ts';
 import { plainDynamoCall } from './clients/dynamodb.ts';
 import { DYNAMO_CLIENTS } from './clients/names.ts';
@@ -244,12 +244,12 @@ function itemOf({ table, fields }: ItemCall, outputs: readonly Expression[] = []
 
 export function compileItemCall(out: Emitter, call: ItemCall, targets: readonly string[]): void {
   const { verb, table, fields, set, condition, isConsistent, returns } = call;
-  const emit = (statement: Statement): void =>
+  const emit = (statement: SqlStatement): void =>
     out.emit(describeFor(out, statement, isConsistent ? 'consistent' : 'default'));
   out.step(table.box);
   const readItem = (): void => {
     if (targets.length === 1) out.itemReplies.add(targets[0]!);
-    const statement: Statement = {
+    const statement: SqlStatement = {
       kind: 'select',
       ...bind(out, { query: itemOf(call, readAllAttributes(table)), names: table.columns, into: undefined }, targets),
     };
@@ -258,7 +258,7 @@ export function compileItemCall(out: Emitter, call: ItemCall, targets: readonly 
   };
   if (verb === 'get') return readItem();
   // As an aggregate, a test is also evaluated for a missing item, which has no attributes.
-  const require = (test: Expression, error: Failure): void => {
+  const require = (test: Expression, error: FlowFailure): void => {
     const index = out.define('_holds');
     emit({ kind: 'select', query: { ...itemOf(call, [test]), isAggregate: true, lock: 'update' }, into: [index] });
     out.onlyIf(apply('not', apply('coalesce', { kind: 'variable', index }, constant(false))), () =>

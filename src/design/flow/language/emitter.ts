@@ -10,11 +10,11 @@ import {
   type StatementStart,
   type StepFault,
 } from '../engine/program.ts';
-import type { Value } from '../engine/values.ts';
+import type { FlowValue } from '../engine/values.ts';
 import { apply, constant, OUTSIDE, quoted, type Assembly } from './assembly.ts';
-import { Parser, type Names } from './expressions.ts';
+import { Parser, type NameScope } from './expressions.ts';
 import { fieldsOf, withoutSubscripts } from './fields.ts';
-import { mentions, type Sentence, type SourceLine } from './outline.ts';
+import { mentions, type OutlineNode, type SourceLine } from './outline.ts';
 import { Tokens } from './tokens.ts';
 
 /** Runs a part of the compilation, and records its problem at this line. */
@@ -30,7 +30,7 @@ const COUNT =
   '(?:rows|row_?count|(?:rows_?)?(?:affected|updated|inserted|deleted|changed|matched)(?:_?rows)?|found|exists|hit|acquired|locked|ok|success|succeeded)';
 const COUNTS = new RegExp(`^(?:\\w+\\.)?${COUNT}$`);
 
-export class Emitter implements Names {
+export class Emitter implements NameScope {
   readonly assembly: Assembly;
   readonly service: string;
   readonly instructions: Instruction[] = [];
@@ -68,7 +68,7 @@ export class Emitter implements Names {
   /** Whether its message comes again unless a statement acknowledges it. */
   needsAck = false;
   /** The values that each of the heading's parameters takes. */
-  readonly parameters: ReadonlyMap<string, readonly Value[]>;
+  readonly parameters: ReadonlyMap<string, readonly FlowValue[]>;
   /** The name that a message uses in an example of a heading. */
   readonly operation: string;
   private readonly labels = new Map<string, Label>();
@@ -168,7 +168,7 @@ export class Emitter implements Names {
     return new Set(this.parameters.get(name)).size > 1 && !/key$|[._]id$/.test(name);
   }
 
-  fixedValueOf(argument: string): Value | undefined {
+  fixedValueOf(argument: string): FlowValue | undefined {
     const values = this.parameters.get(argument);
     return new Set(values).size === 1 ? values![0] : undefined;
   }
@@ -261,7 +261,7 @@ export class Emitter implements Names {
   }
 
   /** Keeps the last statement's count for `owner.rowcount`, which later statements must not change. */
-  keepCount(owner: string, operation: readonly Sentence[]): void {
+  keepCount(owner: string, operation: readonly OutlineNode[]): void {
     if (mentions(operation, new RegExp(`\\b${owner}\\.${COUNT}\\b`, 'i'))) this.assign(`_count_${owner}`, ROW_COUNT);
   }
 

@@ -3,11 +3,11 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import type { FunctionName } from '../engine/functions.ts';
 import type { Expression, Query, Table } from '../engine/program.ts';
 import { isTime } from '../engine/times.ts';
-import { MAX_DIGITS, type Value } from '../engine/values.ts';
+import { MAX_DIGITS, type FlowValue } from '../engine/values.ts';
 import { apply, constant, type Assembly } from './assembly.ts';
 import { AGGREGATES, plainFunctionName, readAggregate, readCall } from './calls.ts';
-import type { ConstructName, Server } from './constructs.ts';
-import { resolveColumn, readClauses, type ExpressionReader, type Scope, type Selection } from './queries.ts';
+import type { ConstructName, DatabaseServer } from './constructs.ts';
+import { resolveColumn, readClauses, type ExpressionReader, type QueryScope, type Selection } from './queries.ts';
 import { readTime } from './times.ts';
 import { Tokens, type Token } from './tokens.ts';
 import { readType } from './type-names.ts';
@@ -25,7 +25,7 @@ import {
 } from './typing.ts';
 
 /** What names mean outside a table: variables in an operation, and results in an invariant. */
-export interface Names {
+export interface NameScope {
   readonly assembly: Assembly;
   /** Whether the race finder has written the text itself. */
   readonly isExpanding?: boolean;
@@ -44,10 +44,10 @@ export interface Names {
   /** The value of a query that stands outside any statement. */
   subquery?(kind: 'query' | 'exists', query: Query): Expression;
   /** The value of an argument that is the same in every request. */
-  fixedValueOf?(argument: string): Value | undefined;
+  fixedValueOf?(argument: string): FlowValue | undefined;
 }
 
-const LITERALS = new Map<string, Value>(
+const LITERALS = new Map<string, FlowValue>(
   Object.entries({ null: null, nil: null, undefined: null, none: null, true: true, false: false }),
 );
 const CLAUSES =
@@ -63,7 +63,7 @@ export class Parser implements ExpressionReader {
   /** The values of the placeholders in a DynamoDB expression. */
   bindings = new Map<string, Expression>();
   /** The tables whose columns are in reach, the outermost first. */
-  readonly scopes: Scope[] = [];
+  readonly scopes: QueryScope[] = [];
   /** Inside SQL, a comparison with null is unknown. In a service's code, null is a value like any other. */
   isSql = false;
   /** The box of the statement's table. */
@@ -74,14 +74,14 @@ export class Parser implements ExpressionReader {
   bound: readonly Expression[] = [];
   /** A statement reads the service's clock once. */
   private reading: Expression | undefined = undefined;
-  private readonly names: Names;
+  private readonly names: NameScope;
 
-  constructor(tokens: Tokens, names: Names) {
+  constructor(tokens: Tokens, names: NameScope) {
     this.tokens = tokens;
     this.names = names;
   }
 
-  get server(): Server | undefined {
+  get server(): DatabaseServer | undefined {
     return this.isSql ? this.names.assembly.serverOf(this.box) : undefined;
   }
 
@@ -583,7 +583,7 @@ export class Parser implements ExpressionReader {
 
   private column(written: string): Expression | undefined {
     const [name = '', owner] = written.split('.').toReversed();
-    const isOwner = ({ table, alias, isExcluded }: Scope): boolean =>
+    const isOwner = ({ table, alias, isExcluded }: QueryScope): boolean =>
       owner ? owner === (alias ?? table.name) || (owner === 'excluded' && isExcluded === true) : !isExcluded;
     const scope = this.scopes.findLastIndex((each) => each.table.columns.includes(name) && isOwner(each));
     if (scope < 0) return undefined;

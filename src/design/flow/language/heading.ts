@@ -1,10 +1,10 @@
 /** Reads the heading of an operation, such as "pay(amount = 10) x2 on api". */
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { Value } from '../engine/values.ts';
+import type { FlowValue } from '../engine/values.ts';
 import { evaluateConstant } from './constants.ts';
 import type { Emitter } from './emitter.ts';
 
-export interface Heading {
+export interface OperationHeading {
   readonly name: string;
   readonly service: string | undefined;
   /** What a consumer consumes, as written. */
@@ -13,7 +13,7 @@ export interface Heading {
   readonly polled: string | undefined;
   readonly count: number | undefined;
   /** For each parameter, its value in each request. A single value is for all. */
-  readonly parameters: ReadonlyMap<string, readonly Value[]>;
+  readonly parameters: ReadonlyMap<string, readonly FlowValue[]>;
   readonly isSingleWriter: boolean;
   /** Whether the operation runs once everything else has finished. */
   readonly isLast: boolean;
@@ -24,7 +24,7 @@ export interface Heading {
 /** Matches "worker of jobs", and also "sender polls jobs". */
 const POLLER = /(?:(?:^| )(?:worker|poller|reconciler)s? (?:of|for)|\bpoll(?:s|ing)?) (\w+)$/i;
 
-export function readHeading(out: Emitter, written: string): Heading {
+export function readHeading(out: Emitter, written: string): OperationHeading {
   if (/\bevery (?:\d|second|minute|hour|day)/i.test(written))
     throw new UserError(
       'A flow has no clock, so nothing runs on a schedule.',
@@ -65,13 +65,13 @@ export function readHeading(out: Emitter, written: string): Heading {
   };
 }
 
-function readParameters(out: Emitter, text: string): Heading['parameters'] {
+function readParameters(out: Emitter, text: string): OperationHeading['parameters'] {
   if (text.trim() === '') return new Map();
   const parser = out.parser(text, `${out.operation}(amount = 10 | 20) x2:`);
   const { tokens } = parser;
-  const parameters = tokens.list((): [string, Value[]] => {
+  const parameters = tokens.list((): [string, FlowValue[]] => {
     const name = tokens.name();
-    const values: Value[] = [];
+    const values: FlowValue[] = [];
     if (tokens.take('=', ':'))
       do values.push(evaluateConstant(parser.sum()));
       while (tokens.take('|', 'or'));

@@ -7,7 +7,7 @@ import type { Emitter } from './emitter.ts';
 import { maskNestedText, splitAt } from './outline.ts';
 import { COMMAND_NAMES, READ_COMMANDS } from './redis.ts';
 
-export interface Call {
+export interface HelperCall {
   /** The function's name as written, such as `utils.mask`. A method of another call's result begins with its dot. */
   readonly callee: string;
   /** The race finder knows that a "pure" call changes nothing, and can only assume that of a "helper". */
@@ -39,11 +39,11 @@ const wordsIn = (name: string): readonly string[] =>
  * @param code without its texts
  * @param statement the whole statement as it was written, which still has its `await`
  */
-export function findCalls(out: Emitter, code: string, statement: string): readonly Call[] {
+export function findCalls(out: Emitter, code: string, statement: string): readonly HelperCall[] {
   const awaited = awaitedCalleesIn(statement);
   /** Where the response ends that `res.status(200)` began. A call that starts there goes on building it. */
   let responseEnd = -1;
-  return Array.from(code.matchAll(CALLEE), ({ 0: callee, index }): Call => {
+  return Array.from(code.matchAll(CALLEE), ({ 0: callee, index }): HelperCall => {
     const { items = [], after = '' } = parseBracketed(code.slice(code.indexOf('(', index + callee.length))) ?? {};
     const operands = items.join(', ');
     if (index === responseEnd || /^res\.\w+$|^\w*\.status$/.test(callee)) {

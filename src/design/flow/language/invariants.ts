@@ -4,15 +4,15 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { within } from '../engine/liveness.ts';
 import type { Expression, Table } from '../engine/program.ts';
 import { apply, constant, quoted, type Assembly } from './assembly.ts';
-import { Parser, type Names } from './expressions.ts';
+import { Parser, type NameScope } from './expressions.ts';
 import { splitAt, type SourceLine } from './outline.ts';
 import { resolveColumn } from './queries.ts';
-import { parseKey, ensureKeyspace, readRedisCommand, type Caller } from './redis.ts';
+import { parseKey, ensureKeyspace, readRedisCommand, type RedisContext } from './redis.ts';
 import { ensureCallsTable, ensureQueue } from './services.ts';
 import { INVARIANT } from './sections.ts';
 import { Tokens } from './tokens.ts';
 
-export interface Invariant {
+export interface FlowInvariant {
   /**
    * When the invariant must hold: once everything has settled, after every commit, or at the end of at least one run.
    */
@@ -50,7 +50,7 @@ const FAILURE = { from: 400, to: 599 };
 export const FIRST_FREE_SCOPE = 8;
 
 /** Parses a line that states an invariant. One that a question supplies may name a call that the flow doesn't make yet. */
-export function readInvariant(assembly: Assembly, service: string, source: SourceLine): Invariant {
+export function readInvariant(assembly: Assembly, service: string, source: SourceLine): FlowInvariant {
   const { line } = source;
   const [, word = '', rest = ''] = INVARIANT.exec(source.text)!;
   const keyword = word.toLowerCase();
@@ -83,7 +83,7 @@ const stemOf = (word: string): string =>
     .replace(/(?:ie[sd]|e[sd]|[esy])$/, '')
     .replace(/(.)\1$/, '$1');
 
-class Results implements Names, Caller {
+class Results implements NameScope, RedisContext {
   readonly assembly: Assembly;
   readonly service: string;
   /** The tables for each of whose rows the condition has to hold. */

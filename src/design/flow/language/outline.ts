@@ -12,13 +12,13 @@ export interface SourceLine {
   readonly doubt?: string | undefined;
 }
 
-export interface Sentence extends SourceLine {
-  readonly children: Sentence[];
+export interface OutlineNode extends SourceLine {
+  readonly children: OutlineNode[];
   /** The pipeline or client that its Redis command went through, before it was rewritten. */
   readonly connection?: string | undefined;
 }
 
-export const mentions = (sentences: readonly Sentence[], pattern: RegExp): boolean =>
+export const mentions = (sentences: readonly OutlineNode[], pattern: RegExp): boolean =>
   sentences.some(({ text, children }) => text.search(pattern) >= 0 || mentions(children, pattern));
 
 /** The text with what is in quotation marks blanked out, so that a search finds only its own words. */
@@ -146,7 +146,7 @@ function conditionalReturnIn(text: string): readonly string[] | undefined {
 }
 
 /** What follows a condition on its line belongs to it. */
-function parseSentences(written: string, place: Omit<SourceLine, 'text'>): Sentence[] {
+function parseSentences(written: string, place: Omit<SourceLine, 'text'>): OutlineNode[] {
   const returns = conditionalReturnIn(written);
   if (returns) return returns.flatMap((each) => parseSentences(each, place));
   const text = written.replace(/^await (?=\w)/, '').replace(POSTFIX, '$2: $1');
@@ -162,9 +162,9 @@ function parseSentences(written: string, place: Omit<SourceLine, 'text'>): Sente
   return [{ text: head, ...place, children: inner }, ...after];
 }
 
-export function parseOutline(lines: readonly SourceLine[]): readonly Sentence[] {
-  const top: Sentence[] = [];
-  const open: { readonly block: Sentence; readonly indent: number; readonly isFlat: boolean }[] = [];
+export function parseOutline(lines: readonly SourceLine[]): readonly OutlineNode[] {
+  const top: OutlineNode[] = [];
+  const open: { readonly block: OutlineNode; readonly indent: number; readonly isFlat: boolean }[] = [];
   for (const [index, source] of lines.entries()) {
     const [text, indent] = [source.text.trim().replace(/^\} ?(?=\w)/, ''), indentOf(source)];
     const depth = open.length;

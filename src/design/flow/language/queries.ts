@@ -3,7 +3,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { within } from '../engine/liveness.ts';
 import type { Expression, Query, RowMode, SortKey, Table } from '../engine/program.ts';
 import { quoted } from './assembly.ts';
-import type { ConstructName, Server } from './constructs.ts';
+import type { ConstructName, DatabaseServer } from './constructs.ts';
 import type { Tokens } from './tokens.ts';
 import { areCaseless, requireOrder } from './typing.ts';
 
@@ -14,7 +14,7 @@ export interface Selection {
   readonly into: readonly string[] | undefined;
 }
 
-export interface Scope {
+export interface QueryScope {
   readonly table: Table;
   readonly alias?: string | undefined;
   /** Whether the scope is the row that an upsert couldn't insert. */
@@ -24,8 +24,8 @@ export interface Scope {
 /** What the clauses need from the parser of expressions. */
 export interface ExpressionReader {
   readonly tokens: Tokens;
-  readonly scopes: readonly Scope[];
-  readonly server: Server | undefined;
+  readonly scopes: readonly QueryScope[];
+  readonly server: DatabaseServer | undefined;
   expression(): Expression;
   /** A number that is known before any request runs. */
   count(): number;

@@ -1,7 +1,7 @@
 /** Compiles Redis commands into steps. A sorted set can also be a table that a flow or its question declares. */
 import { UserError } from '../../../shared/util/user-error.ts';
-import { ROWS, type Expression, type Statement, type Table } from '../engine/program.ts';
-import type { CommandName } from '../engine/redis.ts';
+import { ROWS, type Expression, type SqlStatement, type Table } from '../engine/program.ts';
+import type { RedisCommandName } from '../engine/redis.ts';
 import { apply, constant, type Assembly } from './assembly.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import { queryOn } from './queries.ts';
@@ -95,7 +95,7 @@ function compileMove(out: Emitter, call: RedisCall, reply: Expression): void {
   );
   if (![from, to].every((end) => end === 'left' || end === 'right'))
     throw new UserError('LMOVE needs an end of each list.', 'Write it like this: LMOVE jobs taken RIGHT LEFT');
-  const send = (target: string, name: CommandName, ...operands: Expression[]): void =>
+  const send = (target: string, name: RedisCommandName, ...operands: Expression[]): void =>
     out.assign(target, { ...call, command: { ...call.command, name }, operands });
   send('_reply', 'lindex', source, constant(from === 'left' ? 0 : -1));
   out.onlyIf(apply('not', apply('is', reply, constant(null))), () => {
@@ -147,7 +147,7 @@ function compileOnTable(
   const key =
     written.kind === 'value' && /^\d+$/.test(String(written.value)) ? constant(Number(written.value)) : written;
   const row = queryOn(table, 0, apply('=', member, key), [score]);
-  const upsert = (value: Expression, into: readonly number[]): Statement => ({
+  const upsert = (value: Expression, into: readonly number[]): SqlStatement => ({
     kind: 'insert',
     query: queryOn(table, 0, undefined, [score]),
     values: [key, operands[1]!],

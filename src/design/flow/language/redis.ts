@@ -2,7 +2,7 @@
 import { UserError } from '../../../shared/util/user-error.ts';
 import { KEYSPACE_COLUMNS } from '../engine/keyspace.ts';
 import { ROWS, type Expression, type Table } from '../engine/program.ts';
-import { COMMANDS, type CommandName } from '../engine/redis.ts';
+import { COMMANDS, type RedisCommandName } from '../engine/redis.ts';
 import { isInMemory } from '../stores.ts';
 import { apply, constant, type Assembly } from './assembly.ts';
 import { REFUSED_COMMANDS } from './constructs.ts';
@@ -14,14 +14,14 @@ import { Tokens } from './tokens.ts';
 type Operand = 'value' | 'name' | 'ttl';
 
 interface Syntax {
-  readonly command: CommandName;
+  readonly command: RedisCommandName;
   readonly operands: readonly Operand[];
   /** The options that may be written, and those that the command's name implies. */
   readonly options?: readonly string[];
   readonly implied?: readonly string[];
 }
 
-const OPERANDS: Readonly<Partial<Record<CommandName, readonly Operand[]>>> = {
+const OPERANDS: Readonly<Partial<Record<RedisCommandName, readonly Operand[]>>> = {
   setnx: ['value'],
   sadd: ['value'],
   srem: ['value'],
@@ -44,7 +44,7 @@ const OPERANDS: Readonly<Partial<Record<CommandName, readonly Operand[]>>> = {
 
 const SYNTAX: Readonly<Record<string, Syntax>> = {
   ...Object.fromEntries(
-    (Object.keys(COMMANDS) as CommandName[]).map((command) => [
+    (Object.keys(COMMANDS) as RedisCommandName[]).map((command) => [
       command,
       { command, operands: OPERANDS[command] ?? [] },
     ]),
@@ -96,7 +96,7 @@ interface WrittenCommand {
 }
 
 /** What a parser needs to know about the place of a command. */
-export interface Caller {
+export interface RedisContext {
   readonly assembly: Assembly;
   readonly service: string;
   /** The variables that were put together from parts, as keys are. */
@@ -111,7 +111,7 @@ export interface Caller {
  * The table that holds the keys of the Redis box that a command goes to.
  * @param name the word before the command, which may name its box
  */
-export function ensureKeyspace({ assembly, service }: Pick<Caller, 'assembly' | 'service'>, name = ''): Table {
+export function ensureKeyspace({ assembly, service }: Pick<RedisContext, 'assembly' | 'service'>, name = ''): Table {
   const { boxes } = assembly;
   const box = [boxes.named(name), ...boxes.fitting('lock', service)].find((each) => each && isInMemory(each));
   if (!box)
@@ -124,7 +124,7 @@ export function ensureKeyspace({ assembly, service }: Pick<Caller, 'assembly' | 
 const KEY_PART = /(\$?\{:?[\w.()+*/% -]+\}|<[\w.]+>|(?:\$|(?<!\w|\}):)[a-z_][\w.]*|\b\w+[._](?:id|key)\b)/i;
 
 /** The expression for a key such as lock:seat:{seat_id}. Its parts are text, unless they are marked or name an ID. */
-export function parseKey(written: string, caller: Caller, parser: Parser): Expression {
+export function parseKey(written: string, caller: RedisContext, parser: Parser): Expression {
   const variable = caller.lookUp(written.toLowerCase());
   if (variable && (/key$/i.test(written) || caller.composed?.has(written.toLowerCase()))) return variable;
   const parts = written.replace(/^f?['"`]|['"`]$/g, '').split(KEY_PART);
@@ -170,7 +170,7 @@ export function takeCommand(
 }
 
 /** Reads a command, if one comes next. */
-export function readRedisCommand(caller: Caller, parser: Parser): WrittenCommand | undefined {
+export function readRedisCommand(caller: RedisContext, parser: Parser): WrittenCommand | undefined {
   const { tokens } = parser;
   const { name, place } = takeCommand(tokens, caller.assembly) ?? {};
   if (name === undefined) return undefined;
@@ -203,11 +203,11 @@ export function readRedisCommand(caller: Caller, parser: Parser): WrittenCommand
 
 class OperandReader {
   readonly options: string[];
-  private readonly caller: Caller;
+  private readonly caller: RedisContext;
   private readonly parser: Parser;
   private readonly syntax: Syntax;
 
-  constructor(caller: Caller, parser: Parser, syntax: Syntax) {
+  constructor(caller: RedisContext, parser: Parser, syntax: Syntax) {
     this.caller = caller;
     this.parser = parser;
     this.syntax = syntax;
@@ -225,7 +225,7 @@ class OperandReader {
   }
 
   /** What follows the key. A TTL comes last among the operands, wherever it was written. */
-  rest(): { readonly command: CommandName; readonly operands: readonly Expression[] } {
+  rest(): { readonly command: RedisCommandName; readonly operands: readonly Expression[] } {
     const { tokens } = this.parser;
     const { command, operands: kinds } = this.syntax;
     if (command === 'delex' || (command === 'del' && tokens.sees('if', 'only if', 'ifeq'))) {

@@ -1,6 +1,6 @@
 /** Tells comments from code. `//` also divides in Python, and `--` decrements in JavaScript. */
 
-export interface Code {
+export interface CodeWithoutComments {
   readonly text: string;
   /** What was cut off as a comment, although it's code if its first word is a number or a variable. */
   readonly doubt?: string | undefined;
@@ -27,13 +27,13 @@ const NO_DIVIDEND =
 const PICKS_ROW = /\b(?:select|update|delete)\b.*\b(?:where (?:.* )?[\w.]+ ?= ?(?:\d+|:?user)|limit \d+)$/i;
 
 /** What the other lines of a flow say about a `//`. */
-export interface Surroundings {
+export interface CommentContext {
   /** Whether `//` divides where an expression that begins with this word follows it. */
   divides(divisor: string): boolean;
   mentions(word: string): boolean;
 }
 
-function isExpression(text: string, flow: Surroundings): boolean {
+function isExpression(text: string, flow: CommentContext): boolean {
   return (
     !PROSE.test(text.replace(KEYWORD, ' +').trim()) &&
     !INCOMPLETE.test(text.trim()) &&
@@ -45,7 +45,7 @@ function isExpression(text: string, flow: Surroundings): boolean {
  * The line without its comment. After `//`, whatever isn't a whole expression is a comment.
  * @param bare the line with its quoted texts blanked out
  */
-export function withoutRemark(line: string, bare: string, flow: Surroundings): Code {
+export function withoutRemark(line: string, bare: string, flow: CommentContext): CodeWithoutComments {
   for (const { 0: spaced, 1: mark, index } of bare.matchAll(MARK)) {
     const [before, after] = [bare.slice(0, index).trimEnd(), bare.slice(index + spaced.length)];
     const text = line.slice(0, index);

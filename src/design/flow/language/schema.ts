@@ -5,8 +5,8 @@ import { can } from '../capabilities.ts';
 import { comparable } from '../engine/column-types.ts';
 import { generatesId, uniqueKeysOf, type UniqueKey } from '../engine/constraints.ts';
 import type { Table } from '../engine/program.ts';
-import type { Row } from '../engine/slots.ts';
-import type { Value } from '../engine/values.ts';
+import type { StoredRow } from '../engine/slots.ts';
+import type { FlowValue } from '../engine/values.ts';
 import { evaluateConstant } from './constants.ts';
 import { Definition } from './definition.ts';
 import type { Emitter } from './emitter.ts';
@@ -122,7 +122,7 @@ export function addFirstRows(out: Emitter, text: string): Table {
     });
     if (table.defaults.some((each, column) => each.kind === 'serial' && !each.isImplied && values[column] !== each))
       out.assembly.aheadOfSequence.add(table);
-    const valueOf = (each: Row, column: number): Value => comparable(table.types[column]!, each[column]!);
+    const valueOf = (each: StoredRow, column: number): FlowValue => comparable(table.types[column]!, each[column]!);
     const isTaken = ({ index, columns }: UniqueKey): boolean =>
       !table.indexes[index]?.where &&
       table.rows.some((other) =>

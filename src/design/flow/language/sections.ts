@@ -4,7 +4,7 @@
  */
 import { indentOf, joinContinuedLines, maskNestedText, OPENER, splitAt, type SourceLine } from './outline.ts';
 
-export interface Section extends SourceLine {
+export interface FlowSection extends SourceLine {
   readonly body: SourceLine[];
 }
 
@@ -14,7 +14,7 @@ export interface Sections {
   readonly homes: SourceLine[];
   /** The statements above the first heading. */
   readonly preamble: SourceLine[];
-  readonly operations: Section[];
+  readonly operations: FlowSection[];
   readonly invariants: SourceLine[];
 }
 
@@ -29,7 +29,7 @@ const NO_HEADING = /^begin\b/i;
 const FOREIGN_BLOCK = /^(?:retry|with)\b/i;
 
 /** Whether a "finally:" belongs to a "try:" of the operation. At the level of the headings, it begins invariants. */
-function endsTry(source: SourceLine, operation: Section | undefined, headingIndent: number): boolean {
+function endsTry(source: SourceLine, operation: FlowSection | undefined, headingIndent: number): boolean {
   const indent = indentOf(source);
   if (!/^ *finally:/i.test(source.text) || indent <= headingIndent) return false;
   const opener = operation?.body.findLast((each) => indentOf(each) <= indent);

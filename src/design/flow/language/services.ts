@@ -36,7 +36,7 @@ export function ensureCallsTable(assembly: Assembly): string {
   return assembly.ensureTable('_calls', OUTSIDE, ['_name', '_key', '_by', '_state', '_scope', '_box']).name;
 }
 
-export interface Call {
+export interface ServiceCall {
   readonly box: string;
   readonly key: Expression;
   readonly statements: readonly string[];
@@ -55,7 +55,7 @@ export function hasLookup({ boxes }: Assembly, line: string): boolean {
 }
 
 /** A provider remembers each key with its result, also a decline. A refund undoes one charge. */
-export function readCall(out: Emitter, text: string): Call {
+export function readCall(out: Emitter, text: string): ServiceCall {
   const { boxes, calls, askedCalls, walked } = out.assembly;
   const [before, key] = withoutKey(out, text.replace(/^call /i, ''));
   const [, head = '', operands = ''] = /^([^(]*)(.*)$/.exec(before)!;

@@ -4,7 +4,7 @@ import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { entryIn, rowOf } from '../engine/keyspace.ts';
 import type { Table } from '../engine/program.ts';
-import { COMMANDS, type Result } from '../engine/redis.ts';
+import { COMMANDS, type RedisResult } from '../engine/redis.ts';
 import { NotModeled } from '../engine/values.ts';
 import type { MissingColumn } from './assembly.ts';
 import { withPlainRedisCalls } from './clients/redis.ts';
@@ -72,7 +72,7 @@ function store({ table, command, operands }: RedisCall): boolean {
   const [key = null, ...values] = operands.map((operand) => evaluateConstant(operand));
   const before = table.rows.find(([name]) => name === String(key));
   try {
-    const { written } = COMMANDS[command.name](entryIn(before), values, command.options) as Result;
+    const { written } = COMMANDS[command.name](entryIn(before), values, command.options) as RedisResult;
     if (written === undefined) return false;
     table.rows = [...table.rows.filter((row) => row !== before), ...(written ? [rowOf(key, written)] : [])];
     return true;

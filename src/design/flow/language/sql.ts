@@ -3,7 +3,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { traitsOf } from '../capabilities.ts';
 import { uniqueKeysOf, type UniqueKey } from '../engine/constraints.ts';
 import { expressionsOf, within } from '../engine/liveness.ts';
-import type { Assignment, Conflict, Expression, Query, Statement, Table } from '../engine/program.ts';
+import type { Assignment, OnConflict, Expression, Query, SqlStatement, Table } from '../engine/program.ts';
 import { isTime } from '../engine/times.ts';
 import { overwritesOnInsert, readsStale, writesStale } from '../stores.ts';
 import { apply, constant, type Assembly, type MissingColumn } from './assembly.ts';
@@ -71,7 +71,7 @@ export function compileSql(out: Emitter, written: string, targets: readonly stri
   if (statements[0]?.kind === 'insert') noteGeneratedIds(out, table, statements[0].values);
   const onPrimary = CONSISTENT.test(written) ? 'consistent' : 'default';
   const query = { ...selection.query, outputs: selection.query.outputs.map(padOperand) };
-  const statement: Statement = {
+  const statement: SqlStatement = {
     ...(statements[0] ?? { kind: 'select' }),
     ...bind(out, { ...selection, query }, targets),
   };
@@ -162,11 +162,11 @@ function parseSelect(parser: Parser): Selection {
   };
 }
 
-function parseWrites(parser: Parser, out: Emitter, kind: 'insert' | 'update' | 'delete'): readonly Statement[] {
+function parseWrites(parser: Parser, out: Emitter, kind: 'insert' | 'update' | 'delete'): readonly SqlStatement[] {
   return kind === 'insert' ? parseInsert(parser, out) : [parseChange(parser, out, kind)];
 }
 
-function parseChange(parser: Parser, { assembly }: Emitter, kind: 'update' | 'delete'): Statement {
+function parseChange(parser: Parser, { assembly }: Emitter, kind: 'update' | 'delete'): SqlStatement {
   const { tokens } = parser;
   if (kind === 'delete') tokens.take('from');
   const table = parser.enter();
@@ -231,7 +231,7 @@ function findOwnColumns(
   return names.flatMap((column) => (columns.includes(column.split('.').at(-1)!) ? [] : { table, column, line }));
 }
 
-export function parseInsert(parser: Parser, out: Emitter): readonly (Statement & { kind: 'insert' })[] {
+export function parseInsert(parser: Parser, out: Emitter): readonly (SqlStatement & { kind: 'insert' })[] {
   const [{ tokens }, { assembly, authoredAt }] = [parser, out];
   const ignores = tokens.take('ignore', 'or ignore');
   tokens.take('into');
@@ -275,7 +275,7 @@ export function parseInsert(parser: Parser, out: Emitter): readonly (Statement &
 }
 
 /** Gives these columns of an existing row the values of the new one. */
-export const replacing = (columns: readonly number[]): Conflict => ({
+export const replacing = (columns: readonly number[]): OnConflict => ({
   set: columns.map((index) => [index, { kind: 'column', scope: 1, index }]),
 });
 
@@ -320,7 +320,7 @@ function parseRows(
   };
 }
 
-function parseConflict(parser: Parser, table: Table, { constraints }: Assembly): Conflict | undefined {
+function parseConflict(parser: Parser, table: Table, { constraints }: Assembly): OnConflict | undefined {
   const { tokens } = parser;
   const form = tokens.take('on duplicate key update', 'on conflict');
   if (!form) return undefined;
@@ -366,7 +366,7 @@ export function bind(
   out: Emitter,
   { query, names, into }: Selection,
   assigned: readonly string[],
-): Pick<Statement, 'query' | 'into'> {
+): Pick<SqlStatement, 'query' | 'into'> {
   const targets = into ?? assigned;
   if (targets.length > 1 && targets.length !== names.length)
     throw new UserError(
@@ -391,7 +391,7 @@ export function bind(
   };
 }
 
-export function noteResult(out: Emitter, { into, query }: Statement, names: readonly string[]): void {
+export function noteResult(out: Emitter, { into, query }: SqlStatement, names: readonly string[]): void {
   if (out.isExpanding) return;
   out.note(ROW_COUNT, out.expression("if(rows = 1, ' row', ' rows')"));
   const values = names.flatMap((_, index): (string | Expression)[] => [
@@ -403,7 +403,7 @@ export function noteResult(out: Emitter, { into, query }: Statement, names: read
 }
 
 /** Whether an update only tests for equality, and computes nothing from the stored row. */
-function isCompareAndSet({ query, set }: Statement & { kind: 'update' }): boolean {
+function isCompareAndSet({ query, set }: SqlStatement & { kind: 'update' }): boolean {
   const compares = within(query.where).every(
     (each) => each.kind !== 'apply' || each.name === '=' || each.name === 'and',
   );
@@ -411,7 +411,7 @@ function isCompareAndSet({ query, set }: Statement & { kind: 'update' }): boolea
 }
 
 /** Whether two inserts can collide in a unique index that their "on conflict" doesn't name. */
-function hasUncoveredKey(statement: Statement): boolean {
+function hasUncoveredKey(statement: SqlStatement): boolean {
   if (statement.kind !== 'insert') return false;
   const { query, values, onConflict } = statement;
   const isGenerated = (column: number): boolean => ['serial', 'fact'].includes(values[column]!.kind);
@@ -423,9 +423,9 @@ function hasUncoveredKey(statement: Statement): boolean {
 /** The statement with what its store may do to it: read a replica, choose a plan, or pause halfway. */
 export function describeFor(
   out: Emitter,
-  statement: Statement,
+  statement: SqlStatement,
   consistency: 'default' | 'consistent' | 'replica',
-): Statement {
+): SqlStatement {
   const { table, key, lock } = statement.query;
   const { assembly } = out;
   const { boxes } = assembly;

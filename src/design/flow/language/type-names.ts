@@ -1,6 +1,6 @@
 /** Reads the type of a column or a cast, as PostgreSQL and MySQL spell it. */
 import type { ColumnType } from '../engine/column-types.ts';
-import type { Server } from './constructs.ts';
+import type { DatabaseServer } from './constructs.ts';
 import type { Tokens } from './tokens.ts';
 
 const BITS: Readonly<Record<string, number>> = {
@@ -65,7 +65,7 @@ const DATE_LENGTH = '2026-01-31'.length;
  */
 export function readType(
   tokens: Tokens,
-  server: Server | undefined,
+  server: DatabaseServer | undefined,
   enums: ReadonlyMap<string, readonly string[]>,
 ): ColumnType | undefined {
   const type = readElementType(tokens, server === 'MySQL', enums);

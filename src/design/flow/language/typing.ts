@@ -4,9 +4,9 @@ import { coerceToColumn, UNTYPED, type ColumnType } from '../engine/column-types
 import type { FunctionName } from '../engine/functions.ts';
 import type { Expression } from '../engine/program.ts';
 import { isTime } from '../engine/times.ts';
-import { isNumeric, NotModeled, type Value } from '../engine/values.ts';
+import { isNumeric, NotModeled, type FlowValue } from '../engine/values.ts';
 import { apply, constant } from './assembly.ts';
-import type { Server } from './constructs.ts';
+import type { DatabaseServer } from './constructs.ts';
 
 export const INTEGER: ColumnType = { kind: 'integer' };
 export const DECIMAL: ColumnType = { kind: 'decimal' };
@@ -66,7 +66,7 @@ export function padOperand(operand: Expression): Expression {
  * A literal as a column of this type holds it.
  * @throws UserError if it doesn't fit
  */
-export function literalFor(type: ColumnType, value: Value): Value {
+export function literalFor(type: ColumnType, value: FlowValue): FlowValue {
   try {
     return coerceToColumn(type, value);
   } catch (error) {
@@ -82,7 +82,7 @@ export function calculation(
   sign: '+' | '-' | '*' | '/' | '%' | 'div',
   left: Expression,
   right: Expression,
-  server?: Server,
+  server?: DatabaseServer,
 ): Expression {
   const type = commonType([left, right]);
   const float = [left, right].map(typeOf).find(({ kind }) => kind === 'float');
@@ -115,7 +115,7 @@ function widthOf(operands: readonly Expression[]): ColumnType | undefined {
 }
 
 /** Whether MySQL compares these without regard to case. */
-export function areCaseless(operands: readonly Expression[], server: Server | undefined): boolean {
+export function areCaseless(operands: readonly Expression[], server: DatabaseServer | undefined): boolean {
   const isExact = (each: Expression): boolean =>
     isNumber(typeOf(each)) ||
     (typeOf(each) !== UNTYPED && !typeOf(each).isCaseless) ||
@@ -127,7 +127,7 @@ export function comparison(
   name: FunctionName,
   left: Expression,
   right: Expression,
-  server: Server | undefined,
+  server: DatabaseServer | undefined,
 ): Expression {
   if (name !== '=' && name !== 'is') for (const each of [left, right]) requireOrder(each);
   const operands = [coerceOperand(left, typeOf(right), server), coerceOperand(right, typeOf(left), server)];
@@ -143,7 +143,7 @@ export function requireOrder(expression: Expression): void {
 }
 
 /** An operand as it's compared with one of this type. */
-function coerceOperand(operand: Expression, other: ColumnType, server: Server | undefined): Expression {
+function coerceOperand(operand: Expression, other: ColumnType, server: DatabaseServer | undefined): Expression {
   if (operand.kind === 'value' && isTime(operand.value)) return operand;
   const own = typeOf(operand);
   // PostgreSQL reads a value beside a date as a date, and so drops its time of day.

@@ -2,11 +2,11 @@
 import { capitalized } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { expressionsOf, within } from '../engine/liveness.ts';
-import type { Instruction, Operation } from '../engine/program.ts';
-import type { Value } from '../engine/values.ts';
+import type { Instruction, FlowOperation } from '../engine/program.ts';
+import type { FlowValue } from '../engine/values.ts';
 import { OUTSIDE, type Assembly } from './assembly.ts';
 import type { Guard } from './emitter.ts';
-import type { Heading } from './heading.ts';
+import type { OperationHeading } from './heading.ts';
 
 /** Two workers are enough to race for a row. */
 const USUAL_WORKERS = 2;
@@ -20,7 +20,7 @@ const argumentsOf = (instruction: Instruction): string[] =>
 /** Adds a request for each worker of the last operation. */
 export function addWorkers(
   { requests, operations }: Assembly,
-  { name, count: stated, parameters, isSingleWriter }: Heading,
+  { name, count: stated, parameters, isSingleWriter }: OperationHeading,
 ): void {
   const operation = operations.length - 1;
   const count = stated ?? (isSingleWriter || /^reconcil/.test(name) ? 1 : USUAL_WORKERS);
@@ -36,7 +36,7 @@ export function addWorkers(
   for (let copy = 0; copy < count; copy++) {
     const earlier = requests.filter(({ client }) => client.split(' ')[0] === kind).length;
     const client = count + earlier > 1 ? `${kind} ${earlier + 1}` : kind;
-    const values = new Map<string, Value>([
+    const values = new Map<string, FlowValue>([
       ['user', client],
       ['_request', requests.length],
     ]);
@@ -50,7 +50,10 @@ export function addWorkers(
  * @param hasRules whether rules count each request's calls and events
  */
 export function checkWorkers({ operations, requests }: Assembly, hasRules: boolean, guard: Guard): void {
-  const lineOf = ({ instructions }: Pick<Operation, 'instructions'>, instruction: Instruction): number | undefined =>
+  const lineOf = (
+    { instructions }: Pick<FlowOperation, 'instructions'>,
+    instruction: Instruction,
+  ): number | undefined =>
     instructions.slice(0, instructions.indexOf(instruction)).findLast((each) => each.kind === 'step')?.line;
   for (const [index, worker] of operations.entries()) {
     if (worker.trigger.kind !== 'poll') continue;

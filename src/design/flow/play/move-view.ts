@@ -4,7 +4,7 @@ import type { FlowEvent, StepEvent } from '../engine/events.ts';
 import { VARIANTS } from '../explanations.ts';
 import type { Runnable } from '../runnable.ts';
 import { draftEvent, tellFields } from '../story.ts';
-import type { Position } from './positions.ts';
+import type { FlowPosition } from './positions.ts';
 import type { Threads } from './threads.ts';
 
 type Words = readonly [label: string, explanation?: string];
@@ -28,7 +28,7 @@ const OF_VARIANT: Readonly<Record<NonNullable<StepEvent['variant']>, Words>> = {
   'no response': ['Lose the response', 'The provider does the work, but the service never hears of it.'],
 };
 
-export function moveView({ move, events }: Position, threads: Threads, runnable: Runnable): ScheduleMove {
+export function moveView({ move, events }: FlowPosition, threads: Threads, runnable: Runnable): ScheduleMove {
   const actor = events.find((event) => 'actor' in event)?.actor;
   const column = actor ? threads.columnOf(actor) : -1;
   const words = wordsFor(events, runnable);

@@ -4,37 +4,41 @@ import { Environment } from '../engine/environment.ts';
 import type { FlowEvent } from '../engine/events.ts';
 import { applyMove, Explorer, type Reached } from '../engine/explorer.ts';
 import { Fingerprints } from '../engine/fingerprints.ts';
-import type { Move } from '../engine/move.ts';
+import type { FlowMove } from '../engine/move.ts';
 import { faultMoves, ordinaryMoves } from '../engine/moves.ts';
-import type { Program } from '../engine/program.ts';
+import type { FlowProgram } from '../engine/program.ts';
 import { encode, firstWorld, UNSENT, type World } from '../engine/world.ts';
-import type { Flaw } from '../judges.ts';
+import type { FlowFlaw } from '../judges.ts';
 import type { Runnable } from '../runnable.ts';
 
-export interface Position {
+export interface FlowPosition {
   readonly world: World;
   readonly faults: number;
   /** The move that led here, and what happened in it. */
-  readonly move?: Move;
+  readonly move?: FlowMove;
   readonly events: readonly FlowEvent[];
 }
 
 /** A person waits for the answer after each move. */
 const MAX_STATES_AHEAD = 5_000;
 
-export function firstPosition(program: Program): Position {
+export function firstPosition(program: FlowProgram): FlowPosition {
   return { world: firstWorld(program), faults: 0, events: [] };
 }
 
 /** The positions one move later. Stored schedules are indexes into this list, so new kinds of moves come last. */
-export function optionsAt(position: Position, { program }: Runnable, explorer = new Explorer(program)): Position[] {
+export function optionsAt(
+  position: FlowPosition,
+  { program }: Runnable,
+  explorer = new Explorer(program),
+): FlowPosition[] {
   // The search starts interchangeable requests in one order, but a person may begin with either.
   const requests = program.requests.map((request) => ({ ...request, isLikePrevious: false }));
   const [env, kinds] = [new Environment({ ...program, requests }, position.world), new Set(program.faults)];
   const moves = [...ordinaryMoves(env, kinds), ...(position.faults < FLOW_LIMITS.faults ? faultMoves(env, kinds) : [])];
   const outcomes: Reached[] = [];
   explorer.takeAll(position, moves, outcomes);
-  const isOutOfTurn = ({ world: { answers } }: Position): boolean =>
+  const isOutOfTurn = ({ world: { answers } }: FlowPosition): boolean =>
     program.requests.some(
       ({ isLikePrevious }, at) =>
         isLikePrevious && answers[at - 1] === UNSENT && position.world.answers[at] === UNSENT && answers[at] !== UNSENT,
@@ -51,16 +55,16 @@ export function optionsAt(position: Position, { program }: Runnable, explorer = 
 }
 
 export function damageAt(
-  { world, faults }: Position,
-  options: readonly Position[],
+  { world, faults }: FlowPosition,
+  options: readonly FlowPosition[],
   { program, judge }: Runnable,
-): DamageFinding<Flaw> | undefined {
+): DamageFinding<FlowFlaw> | undefined {
   const isStuck = world.attempts.length > 0 && !options.some(({ move }) => move!.isProgress);
   return breachAt({ env: new Environment(program, world), isStuck, hadFault: faults > 0, isSequential: false }, judge);
 }
 
 /** The fewest choices that do damage. It's "none" only if every run from here was searched. */
-export function findWayToDamage(start: Position, runnable: Runnable): readonly number[] | 'none' | 'unknown' {
+export function findWayToDamage(start: FlowPosition, runnable: Runnable): readonly number[] | 'none' | 'unknown' {
   const [explorer, seen] = [new Explorer(runnable.program), new Fingerprints()];
   const queue = [{ position: start, choices: [] as number[] }];
   for (const { position, choices } of queue) {

@@ -14,14 +14,14 @@ import { encode } from '../engine/world.ts';
 import { runnablesIn } from '../examine.ts';
 import type { Runnable } from '../runnable.ts';
 import { buildStory } from '../story.ts';
-import { firstPosition, optionsAt, type Position } from './positions.ts';
+import { firstPosition, optionsAt, type FlowPosition } from './positions.ts';
 import { followSchedule } from './schedule.ts';
 import { describeTurn, type Turn } from './turns.ts';
 
 /** A person waits for the replay, so each of its searches is small. */
 const MAX_STATES = 2_000;
 
-type Path = readonly (Position & Turn)[];
+type Path = readonly (FlowPosition & Turn)[];
 
 /**
  * Replays a schedule on the fixed flow. Returns undefined if the fixed flow can't run, or doesn't come to an end after
@@ -53,7 +53,7 @@ export function replaySchedule(
 }
 
 /** Finds the fewest moves of a turn's actor that are most like that turn. There are none while the actor is blocked. */
-function imitateTurn({ actor, fault, traits }: Turn, start: Position, runnable: Runnable): Path {
+function imitateTurn({ actor, fault, traits }: Turn, start: FlowPosition, runnable: Runnable): Path {
   const faults = start.faults + (fault ? 1 : 0);
   const isAllowed = (next: Path[number]): boolean =>
     next.actor === actor && next.faults <= faults && (!next.fault || next.fault === fault);
@@ -65,7 +65,7 @@ function imitateTurn({ actor, fault, traits }: Turn, start: Position, runnable: 
   );
 }
 
-function finishWork(start: Position, runnable: Runnable): Path | undefined {
+function finishWork(start: FlowPosition, runnable: Runnable): Path | undefined {
   for (const { path, isEnd } of explorePaths(start, runnable, ({ move }) => !move!.fault && !move!.isRequest))
     if (isEnd) return path;
   return undefined;
@@ -73,7 +73,7 @@ function finishWork(start: Position, runnable: Runnable): Path | undefined {
 
 /** Yields a path of allowed moves to each state, the shortest first. */
 function* explorePaths(
-  start: Position,
+  start: FlowPosition,
   runnable: Runnable,
   isAllowed: (next: Path[number]) => boolean,
 ): Iterable<{ readonly path: Path; readonly isEnd: boolean }> {
@@ -95,7 +95,7 @@ function* explorePaths(
 }
 
 /** If only a TTL puts the run right, the replay shows the expiry, which is then a repair and not a fault. */
-function expireStaleKeys({ world, faults }: Position, { program, judge }: Runnable): FlowEvent[] {
+function expireStaleKeys({ world, faults }: FlowPosition, { program, judge }: Runnable): FlowEvent[] {
   const events: FlowEvent[] = [];
   const env = new Environment(program, { ...world }, events);
   const finding = judge.findingAt({ env, isStuck: false, hadFault: faults > 0, isSequential: false });

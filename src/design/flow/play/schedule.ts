@@ -7,7 +7,7 @@ import { runnablesIn } from '../examine.ts';
 import { reportOnFailure } from '../report.ts';
 import type { Runnable } from '../runnable.ts';
 import { moveView } from './move-view.ts';
-import { damageAt, firstPosition, optionsAt, findWayToDamage, type Position } from './positions.ts';
+import { damageAt, firstPosition, optionsAt, findWayToDamage, type FlowPosition } from './positions.ts';
 import { sharedViews } from './shared-view.ts';
 import { Threads } from './threads.ts';
 
@@ -45,7 +45,7 @@ export function followSchedule(
   text: string,
   effect: IntendedEffect,
   choices: readonly number[],
-): { readonly runnable: Runnable; readonly positions: readonly Position[] } {
+): { readonly runnable: Runnable; readonly positions: readonly FlowPosition[] } {
   const runnable = chooseVariant(runnablesIn(text, effect));
   if (!runnable) throw new UserError("This flow can't run.", 'Check its pack.');
   const { program, judge } = runnable;
@@ -64,7 +64,7 @@ function chooseVariant(variants: readonly Runnable[]): Runnable | undefined {
 }
 
 function findSolution(
-  positions: readonly Position[],
+  positions: readonly FlowPosition[],
   choices: readonly number[],
   runnable: Runnable,
 ): Pick<FlowPlay, 'goBackTo' | 'solution'> {

@@ -2,10 +2,10 @@
 import type { SharedView } from '../../../shared/contract/flow/play.ts';
 import type { Table } from '../engine/program.ts';
 import { strengthOf } from '../engine/row-locks.ts';
-import type { Row } from '../engine/slots.ts';
+import type { StoredRow } from '../engine/slots.ts';
 import { firstWorld, type RowLock, type World } from '../engine/world.ts';
 import { tellKey } from '../explanations.ts';
-import type { Flaw } from '../judges.ts';
+import type { FlowFlaw } from '../judges.ts';
 import type { Runnable } from '../runnable.ts';
 import { tellFields } from '../story.ts';
 import type { Threads } from './threads.ts';
@@ -15,7 +15,7 @@ type RowView = SharedView['rows'][number];
 export function sharedViews(
   world: World,
   threads: Threads,
-  damage: Flaw | undefined,
+  damage: FlowFlaw | undefined,
   runnable: Runnable,
 ): SharedView[] {
   const tables = runnable.program.tables.map((table) => {
@@ -29,7 +29,7 @@ export function sharedViews(
 function layoutOf(
   { name, box, columns, isKeyspace }: Table,
   { boxes }: Runnable,
-): Pick<SharedView, 'name' | 'columns'> & { readonly valuesOf: (row: Row) => string[] } {
+): Pick<SharedView, 'name' | 'columns'> & { readonly valuesOf: (row: StoredRow) => string[] } {
   if (isKeyspace) return { name: boxes.label(box), columns: ['keys'], valuesOf: (row) => [tellKey(row)] };
   if (name !== '_calls') return { name: `${name} in ${boxes.label(box)}`, columns, valuesOf: (row) => row.map(String) };
   return {
@@ -42,7 +42,7 @@ function layoutOf(
 /** Each committed row, followed by the version that a transaction has yet to commit. */
 function buildRowViews(
   table: Table,
-  valuesOf: (row: Row) => string[],
+  valuesOf: (row: StoredRow) => string[],
   world: World,
   threads: Threads,
   { program }: Runnable,

@@ -1,21 +1,21 @@
 /** Sorts the attempts of a run into columns of code. A retry takes the column of the attempt that it replaces. */
 import type { ScheduleMove, ThreadView } from '../../../shared/contract/flow/play.ts';
 import { capitalized } from '../../../shared/util/text.ts';
-import type { Actor, FlowEvent } from '../engine/events.ts';
+import type { FlowActor, FlowEvent } from '../engine/events.ts';
 import { within } from '../engine/liveness.ts';
-import type { Operation } from '../engine/program.ts';
+import type { FlowOperation } from '../engine/program.ts';
 import type { Attempt, World } from '../engine/world.ts';
-import type { Flaw } from '../judges.ts';
+import type { FlowFlaw } from '../judges.ts';
 import type { Runnable } from '../runnable.ts';
 import { draftEvent, tellArguments } from '../story.ts';
-import type { Position } from './positions.ts';
+import type { FlowPosition } from './positions.ts';
 
 interface Column {
   readonly operation: number;
   /** The column's request. A consumer has none, because it takes the messages of any request. */
   readonly request: number | undefined;
   /** The column's latest attempt, once it has one. */
-  actor?: Actor;
+  actor?: FlowActor;
 }
 
 export class Threads {
@@ -24,7 +24,7 @@ export class Threads {
   private readonly world: World;
   private readonly columns: Column[];
 
-  constructor(positions: readonly Position[], runnable: Runnable) {
+  constructor(positions: readonly FlowPosition[], runnable: Runnable) {
     const { requests, operations } = runnable.program;
     this.runnable = runnable;
     this.world = positions.at(-1)!.world;
@@ -44,7 +44,7 @@ export class Threads {
   }
 
   /** The column that an attempt has, or a free one that it would take. Otherwise -1. */
-  columnOf({ id, operation, request }: Actor, { attempts } = this.world): number {
+  columnOf({ id, operation, request }: FlowActor, { attempts } = this.world): number {
     const own = this.columns.findIndex(({ actor }) => actor?.id === id);
     const isFree = (column: Column): boolean =>
       column.operation === operation &&
@@ -53,11 +53,11 @@ export class Threads {
     return own >= 0 ? own : this.columns.findIndex(isFree);
   }
 
-  nameOf(actor: Actor): string {
+  nameOf(actor: FlowActor): string {
     return this.nameAt(this.columns[this.columnOf(actor)]!);
   }
 
-  views(moves: readonly ScheduleMove[], damage: Flaw | undefined): ThreadView[] {
+  views(moves: readonly ScheduleMove[], damage: FlowFlaw | undefined): ThreadView[] {
     return this.columns.map((column, index) => {
       const operation = this.runnable.program.operations[column.operation]!;
       const attempt = this.world.attempts.find(({ id }) => id === column.actor?.id);
@@ -111,13 +111,13 @@ export class Threads {
 }
 
 /** A "begin" runs together with the statement after it. */
-function nextRows({ instructions, listing = [] }: Operation, { next }: Attempt): readonly number[] {
+function nextRows({ instructions, listing = [] }: FlowOperation, { next }: Attempt): readonly number[] {
   const steps = instructions.slice(Math.max(next, 1)).filter((each) => each.kind === 'step');
   return steps.slice(0, steps.findIndex(({ leads }) => !leads) + 1).map(({ row = listing.length }) => row);
 }
 
 function statusOf(
-  { trigger }: Operation,
+  { trigger }: FlowOperation,
   attempt: Attempt | undefined,
   own: readonly FlowEvent[],
   canStep: boolean,

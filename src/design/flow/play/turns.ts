@@ -1,9 +1,9 @@
 /** Describes a move without its line of code, so that the moves of two versions of a flow can be compared. */
 import type { FlowEvent, StepEvent } from '../engine/events.ts';
-import type { Program } from '../engine/program.ts';
+import type { FlowProgram } from '../engine/program.ts';
 import { ABSENT } from '../engine/slots.ts';
 import type { World } from '../engine/world.ts';
-import type { Position } from './positions.ts';
+import type { FlowPosition } from './positions.ts';
 
 export interface Turn {
   /** Identifies who moves. Undefined for something that happens to a box, such as a failover. */
@@ -13,7 +13,7 @@ export interface Turn {
   readonly traits: readonly string[];
 }
 
-export function describeTurn(before: World, position: Position, program: Program): Turn {
+export function describeTurn(before: World, position: FlowPosition, program: FlowProgram): Turn {
   const { events, world } = position;
   const struck = events.find(({ fault }) => fault);
   return {
@@ -27,7 +27,11 @@ export function describeTurn(before: World, position: Position, program: Program
 }
 
 /** All background work for a request is one actor, because a fix may spread that work over other consumers. */
-function identifyActor(before: World, { events }: Position, { requests, operations }: Program): string | undefined {
+function identifyActor(
+  before: World,
+  { events }: FlowPosition,
+  { requests, operations }: FlowProgram,
+): string | undefined {
   const actor = events.find((event) => 'actor' in event)?.actor;
   if (!actor) return undefined;
   const { operation } = requests[actor.request]!;
@@ -37,13 +41,13 @@ function identifyActor(before: World, { events }: Position, { requests, operatio
   return `${operations[operation]!.name} ${ordinal} ${role}`;
 }
 
-function listTraits(event: FlowEvent, program: Program): string[] {
+function listTraits(event: FlowEvent, program: FlowProgram): string[] {
   if (event.kind === 'step') return listStepTraits(event, program);
   const box = 'actor' in event ? program.operations[event.actor.operation]!.service : event.box;
   return [event.kind, `${event.kind} ${box}`];
 }
 
-function listStepTraits({ actor, step }: StepEvent, { operations }: Program): string[] {
+function listStepTraits({ actor, step }: StepEvent, { operations }: FlowProgram): string[] {
   if (step.box === undefined || step.leads) return [];
   const { instructions } = operations[actor.operation]!;
   const rest = instructions.slice(instructions.indexOf(step) + 1);
@@ -54,7 +58,7 @@ function listStepTraits({ actor, step }: StepEvent, { operations }: Program): st
   return ['call', `call ${step.box}`, ...statements];
 }
 
-function listChangedTables(before: World, after: World, { tables, slots }: Program): string[] {
+function listChangedTables(before: World, after: World, { tables, slots }: FlowProgram): string[] {
   const isChanged = (slot: number): boolean => (before.rows[slot] ?? ABSENT) !== (after.rows[slot] ?? ABSENT);
   return tables.filter(({ index }) => slots.of(index).some(isChanged)).map(({ name }) => name);
 }

@@ -3,25 +3,34 @@
  * in some order that the records' rules allow. A request without an answer may count or not, but all or nothing.
  */
 import type { FlowCall, FlowRecord, IntendedEffect } from '../../../shared/contract/flow/flow.ts';
-import { allows, applyRequest, countOf, INITIAL, REQUESTS, withCount, type Request, type Value } from './values.ts';
+import {
+  allows,
+  applyRequest,
+  countOf,
+  INITIAL,
+  REQUESTS,
+  withCount,
+  type RequestNumber,
+  type RuleValue,
+} from './values.ts';
 
 /**
  * What a client has been told. "pending" is a promise to do it later. A client that is "gone" got no answer, and won't
  * ask again.
  */
-export type Answer = 'unsent' | 'waiting' | 'pending' | 'accepted' | 'refused' | 'gone';
+export type ClientAnswer = 'unsent' | 'waiting' | 'pending' | 'accepted' | 'refused' | 'gone';
 
 /** What one box has of a record, a side effect or an event. */
-export interface Kept {
+export interface KeptValue {
   readonly box: string | undefined;
-  readonly value: Value;
+  readonly value: RuleValue;
 }
 
 /** What the boxes have, in the order of the effect's records and calls. */
 export interface Holdings {
   /** A record that no statement writes has nothing. */
-  readonly records: readonly (Kept | undefined)[];
-  readonly calls: readonly Kept[];
+  readonly records: readonly (KeptValue | undefined)[];
+  readonly calls: readonly KeptValue[];
   readonly hasRefunded: boolean;
 }
 
@@ -29,13 +38,13 @@ export interface Holdings {
 export interface FlowOutcome extends Holdings {
   readonly effect: IntendedEffect;
   readonly units: number;
-  readonly answers: readonly Answer[];
-  readonly events: readonly Kept[];
+  readonly answers: readonly ClientAnswer[];
+  readonly events: readonly KeptValue[];
 }
 
 /** Something that a request has to bring about, and where the flow does that, if anywhere. */
-export type Part = { readonly box: string | undefined } & (
-  | { readonly kind: 'record'; readonly record: FlowRecord; readonly value: Value }
+export type RequiredOutcome = { readonly box: string | undefined } & (
+  | { readonly kind: 'record'; readonly record: FlowRecord; readonly value: RuleValue }
   | { readonly kind: 'call'; readonly call: FlowCall }
   | { readonly kind: 'event'; readonly name: string }
 );
@@ -43,36 +52,41 @@ export type Part = { readonly box: string | undefined } & (
 export type Damage =
   /** The rule of this record allows only one of the accepted requests. */
   | { readonly kind: 'conflict'; readonly record: FlowRecord }
-  | { readonly kind: 'lost'; readonly request: Request; readonly missing: Part }
-  | { readonly kind: 'duplicate'; readonly request: Request; readonly part: Part; readonly times: number }
+  | { readonly kind: 'lost'; readonly request: RequestNumber; readonly missing: RequiredOutcome }
+  | {
+      readonly kind: 'duplicate';
+      readonly request: RequestNumber;
+      readonly part: RequiredOutcome;
+      readonly times: number;
+    }
   /** A leftover of a request that was refused or not answered. */
   | {
       readonly kind: 'leftover';
-      readonly request: Request;
-      readonly answer: Answer;
-      readonly present: Part;
-      readonly missing?: Part | undefined;
+      readonly request: RequestNumber;
+      readonly answer: ClientAnswer;
+      readonly present: RequiredOutcome;
+      readonly missing?: RequiredOutcome | undefined;
     }
   | {
       readonly kind: 'stuck';
-      readonly request: Request;
+      readonly request: RequestNumber;
       readonly why: 'deadlock' | 'lock order' | 'lock upgrade' | 'no answer' | 'needless refusal';
     };
 
 /** How often a part includes each request. */
 interface Observation {
-  readonly part: Part;
-  readonly value: Value;
+  readonly part: RequiredOutcome;
+  readonly value: RuleValue;
 }
 
 interface Mismatch {
-  readonly request: Request;
-  readonly part: Part;
+  readonly request: RequestNumber;
+  readonly part: RequiredOutcome;
   readonly expected: number;
   readonly actual: number;
 }
 
-const isPromised = (answer: Answer | undefined): boolean => answer === 'accepted' || answer === 'pending';
+const isPromised = (answer: ClientAnswer | undefined): boolean => answer === 'accepted' || answer === 'pending';
 
 /**
  * The damage that a run has left; undefined if there is none.
@@ -110,14 +124,14 @@ export function wrongAnswerIn(outcome: FlowOutcome, isSequential: boolean): Dama
 }
 
 /** The sequences of requests that fit what the clients were told. */
-function ordersFor(answers: readonly Answer[]): readonly (readonly Request[])[] {
-  const mayCount = (request: Request): boolean => !['refused', 'unsent', undefined].includes(answers[request]);
+function ordersFor(answers: readonly ClientAnswer[]): readonly (readonly RequestNumber[])[] {
+  const mayCount = (request: RequestNumber): boolean => !['refused', 'unsent', undefined].includes(answers[request]);
   return [[], [0], [1], [0, 1], [1, 0]].filter(
     (order) => order.every(mayCount) && answers.every((answer, each) => !isPromised(answer) || order.includes(each)),
   );
 }
 
-function ruleAgainst({ effect, units }: FlowOutcome, order: readonly Request[]): FlowRecord | undefined {
+function ruleAgainst({ effect, units }: FlowOutcome, order: readonly RequestNumber[]): FlowRecord | undefined {
   return effect.records.find(({ rule }) => {
     let value = INITIAL;
     for (const request of order) {
@@ -151,8 +165,8 @@ function collectObservations({ effect, records, calls, events }: FlowOutcome): r
 
 function findMismatches(
   observations: readonly Observation[],
-  order: readonly Request[],
-  answers: readonly Answer[],
+  order: readonly RequestNumber[],
+  answers: readonly ClientAnswer[],
 ): readonly Mismatch[] {
   const mismatches = observations.flatMap(({ part, value }) => {
     const keepsLast = 'record' in part && ['highest wins', 'last write wins'].includes(part.record.rule);
@@ -172,10 +186,14 @@ function isTolerated({ part, expected, actual }: Mismatch, hadFault: boolean): b
   return part.kind === 'call' && part.call.atMostOnce === true && hadFault && actual <= 1;
 }
 
-function damageOf({ request, part, actual }: Mismatch, observations: readonly Observation[], answer: Answer): Damage {
+function damageOf(
+  { request, part, actual }: Mismatch,
+  observations: readonly Observation[],
+  answer: ClientAnswer,
+): Damage {
   if (actual > 1) return { kind: 'duplicate', request, part, times: actual };
   if (isPromised(answer)) return { kind: 'lost', request, missing: part };
-  const partWhere = (isThere: boolean): Part | undefined =>
+  const partWhere = (isThere: boolean): RequiredOutcome | undefined =>
     observations.find(({ value }) => countOf(value, request) > 0 === isThere)?.part;
   const present = actual > 0 ? part : (partWhere(true) ?? part);
   return { kind: 'leftover', request, answer, present, missing: actual > 0 ? partWhere(false) : part };

@@ -2,12 +2,12 @@
 import type { FlowRecord, IntendedEffect, Rule } from '../../../shared/contract/flow/flow.ts';
 import { Evaluator } from '../engine/evaluate.ts';
 import type { Environment } from '../engine/environment.ts';
-import type { Value as Stored } from '../engine/values.ts';
-import type { Row } from '../engine/slots.ts';
+import type { FlowValue as Stored } from '../engine/values.ts';
+import type { StoredRow } from '../engine/slots.ts';
 import type { Assembly } from '../language/assembly.ts';
 import { amountOf } from '../wording.ts';
 import type { Holdings } from './oracle.ts';
-import { accumulates, INITIAL, REQUESTS, withCount, type Value } from './values.ts';
+import { accumulates, INITIAL, REQUESTS, withCount, type RuleValue } from './values.ts';
 
 /** The columns of each rule's table. The first column after the key is the one that is judged. */
 const COLUMNS: Readonly<Record<Rule, string>> = {
@@ -54,9 +54,9 @@ export function possibleHoldings(
   env: Environment,
 ): readonly Holdings[] {
   const { requests } = env.program;
-  const rowsOf = (name: string): readonly Row[] =>
+  const rowsOf = (name: string): readonly StoredRow[] =>
     assembly.findTable(name) ? new Evaluator(env).rowsOf(assembly.table(name)) : [];
-  const counted = (rows: readonly Row[], by: readonly string[]): Value =>
+  const counted = (rows: readonly StoredRow[], by: readonly string[]): RuleValue =>
     REQUESTS.reduce((value, request) => {
       const own = by.map((name) => requests[request]?.arguments.get(name));
       return withCount(value, request, rows.filter((row) => row.some((field) => own.includes(field))).length);
@@ -64,7 +64,7 @@ export function possibleHoldings(
   const readingsOf = ({ name, rule }: FlowRecord): Holdings['records'] => {
     const rows = rowsOf(identifierOf(name));
     const { box } = assembly.table(identifierOf(name));
-    const valuesOf = (field: Stored = null): readonly Value[] =>
+    const valuesOf = (field: Stored = null): readonly RuleValue[] =>
       accumulates(rule)
         ? sharesOf(Number(field), requests.length)
         : [counted([[field]], ['user', 'request_id', 'amount'])];
@@ -96,7 +96,7 @@ function isWritten({ operations }: Assembly, table: string): boolean {
   );
 }
 
-function sharesOf(total: number, requests: number): readonly Value[] {
+function sharesOf(total: number, requests: number): readonly RuleValue[] {
   const count = Math.min(Math.max(0, Math.ceil(total) || 0), 4);
   const seconds = Array.from({ length: requests > 1 ? count + 1 : 1 }, (_, second) => second);
   return seconds.map((second) => withCount(withCount(INITIAL, 0, count - second), 1, second));

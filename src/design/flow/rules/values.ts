@@ -1,23 +1,24 @@
 /** What the rules see of a record: how often it includes each request. */
 import type { Rule } from '../../../shared/contract/flow/flow.ts';
 
-export type Value = number;
+export type RuleValue = number;
 
 /** A request's number, from 0. Under "highest wins", a later number offers more. */
-export type Request = number;
+export type RequestNumber = number;
 
-export const REQUESTS: readonly Request[] = [0, 1];
+export const REQUESTS: readonly RequestNumber[] = [0, 1];
 
-export const INITIAL: Value = 0;
+export const INITIAL: RuleValue = 0;
 
 const COUNT_BITS = 3;
 const HIGHEST_COUNT = (1 << COUNT_BITS) - 1;
 
-export const countOf = (value: Value, request: Request): number => (value >> (request * COUNT_BITS)) & HIGHEST_COUNT;
+export const countOf = (value: RuleValue, request: RequestNumber): number =>
+  (value >> (request * COUNT_BITS)) & HIGHEST_COUNT;
 
-const includes = (value: Value, request: Request): boolean => countOf(value, request) > 0;
+const includes = (value: RuleValue, request: RequestNumber): boolean => countOf(value, request) > 0;
 
-export function withCount(value: Value, request: Request, count: number): Value {
+export function withCount(value: RuleValue, request: RequestNumber, count: number): RuleValue {
   const shift = request * COUNT_BITS;
   return (value & ~(HIGHEST_COUNT << shift)) | (Math.min(count, HIGHEST_COUNT) << shift);
 }
@@ -32,12 +33,12 @@ const isScarce = (rule: Rule): boolean => rule === 'one holder' || rule === 'lim
  * Whether a rule lets a request change a value.
  * @param units what is left of a limited stock at the start
  */
-export function allows(rule: Rule, value: Value, request: Request, units = 1): boolean {
+export function allows(rule: Rule, value: RuleValue, request: RequestNumber, units = 1): boolean {
   if (isScarce(rule)) return countOf(value, 0) + countOf(value, 1) < (rule === 'limited stock' ? units : 1);
   if (rule === 'highest wins') return REQUESTS.every((other) => other < request || !includes(value, other));
   return true;
 }
 
-export function applyRequest(rule: Rule, value: Value, request: Request): Value {
+export function applyRequest(rule: Rule, value: RuleValue, request: RequestNumber): RuleValue {
   return accumulates(rule) ? withCount(value, request, countOf(value, request) + 1) : withCount(INITIAL, request, 1);
 }

@@ -8,7 +8,7 @@ import { SETTINGS } from '../../run/settings.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import { about, bitRate, duration, rateAt } from '../words.ts';
 import { isDynamoDB, quotasOf } from './quotas.ts';
-import { bytesPerCall, type Rates, type Traffic } from './traffic.ts';
+import { bytesPerCall, type CallRates, type Traffic } from './traffic.ts';
 
 export interface Limit {
   readonly resource:
@@ -56,7 +56,7 @@ export const TARGET_UTILIZATION = 0.6;
 /** A load that no design reaches, in calls per second. */
 const OUT_OF_REACH = 10 * SETTINGS.rate.most;
 
-const total = ({ reads, writes }: Rates): number => reads + writes;
+const total = ({ reads, writes }: CallRates): number => reads + writes;
 const takes = (rate: number, utilization: number): string => `about ${about(rate / utilization)}`;
 
 /**
@@ -197,7 +197,7 @@ function quotas(box: Loaded): readonly Limit[] {
 }
 
 /** How many of a store's or a cache's servers these calls keep fully busy, by the resource that runs out first. */
-function demandOf({ part, traffic }: Loaded, { reads, writes }: Rates): readonly [Limit['resource'], number] {
+function demandOf({ part, traffic }: Loaded, { reads, writes }: CallRates): readonly [Limit['resource'], number] {
   const { time, workers, cores, cpuTime, writeCpuTime, bandwidth, rateLimit } = part.settings;
   const writeTime = part.behavior === 'store' ? part.settings.writeTime : time;
   const busy = (read: Micros, write: Micros): number => (reads * read + writes * write) / SECOND;
@@ -214,8 +214,8 @@ function demandOf({ part, traffic }: Loaded, { reads, writes }: Rates): readonly
 }
 
 /** What the busiest of these servers or partitions gets: its share, and all calls for the hottest key. */
-function busiest(traffic: Traffic, count: number): Rates {
-  const at = (field: keyof Rates): number => traffic.hot[field] + (traffic[field] - traffic.hot[field]) / count;
+function busiest(traffic: Traffic, count: number): CallRates {
+  const at = (field: keyof CallRates): number => traffic.hot[field] + (traffic[field] - traffic.hot[field]) / count;
   return { reads: at('reads'), writes: at('writes') };
 }
 
@@ -235,7 +235,7 @@ function hotKeyLimit({ part, traffic }: Loaded, utilization: number, holder: str
 function clusterLimits(box: Loaded): readonly Limit[] {
   const { part, traffic } = box;
   const { servers, replicas, replicaReads } = part.settings;
-  const demand = ({ reads, writes }: Rates): ReturnType<typeof demandOf> => {
+  const demand = ({ reads, writes }: CallRates): ReturnType<typeof demandOf> => {
     if (!replicaReads || replicas === 0) return demandOf(box, { reads, writes });
     const [read, written] = [
       demandOf(box, { reads: reads / replicas, writes: 0 }),
@@ -307,11 +307,11 @@ function partitionLimits(box: Loaded): readonly Limit[] {
   const { part, traffic } = box;
   const { servers, autoscaling } = part.settings;
   // The limits are counted in calls of the mean size.
-  const units = (field: keyof Rates): number => unitsOf(part, field === 'writes', bytesPerCall(traffic, field));
+  const units = (field: keyof CallRates): number => unitsOf(part, field === 'writes', bytesPerCall(traffic, field));
   const rateLimit = part.settings.rateLimit / units('reads');
   const hasWriteLimit = part.settings.writeRateLimit < Infinity;
   const writeRateLimit = (hasWriteLimit ? part.settings.writeRateLimit : part.settings.rateLimit) / units('writes');
-  const use = ({ reads, writes }: Rates): number =>
+  const use = ({ reads, writes }: CallRates): number =>
     hasWriteLimit ? Math.max(reads / rateLimit, writes / writeRateLimit) : reads / rateLimit + writes / writeRateLimit;
   const { hot } = traffic;
   const isOfWrites = hot.writes / writeRateLimit >= hot.reads / rateLimit;

@@ -3,23 +3,23 @@ import type { Part } from '../../run/part.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { KINDS, NETWORK } from '../../run/kinds.ts';
 import { behaviorOf, otherKeysOf, type Plan } from '../../run/plan.ts';
-import { includesLot, type Hop, type RouteStep } from '../../run/routes.ts';
+import { includesLot, type RouteHop, type RouteStep } from '../../run/routes.ts';
 import { latencyBetween } from '../../run/latency.ts';
 import { ln } from '../../../engine/sim/math.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 
 /** Call rates, per second. */
-export interface Rates {
+export interface CallRates {
   reads: number;
   writes: number;
 }
 
-export interface Traffic extends Rates {
+export interface Traffic extends CallRates {
   /** The calls for the hottest key, or for one of its parts, which all land on one server or partition. */
-  readonly hot: Rates;
+  readonly hot: CallRates;
   /** Bytes a second that pass through it. */
-  readonly bytes: Rates;
+  readonly bytes: CallRates;
   /** The calls that it makes a second, a fan-out counted as one, as a run does. */
   messages: number;
   /** The mean number of requests that wait here for the answer to a call. */
@@ -41,12 +41,12 @@ interface Stream {
 /** A call, and the share of a box's requests that make it. */
 interface Call {
   readonly step: RouteStep;
-  readonly hop: Hop;
+  readonly hop: RouteHop;
   readonly share: number;
 }
 
 /** A call in a trace, with the time that its callee works on it. */
-export interface Span {
+export interface CallSpan {
   readonly from: Part;
   readonly to: Part;
   /** The span's share of all requests of this kind. */
@@ -57,12 +57,12 @@ export interface Span {
 }
 
 /** The mean size of a call. */
-export function bytesPerCall(traffic: Traffic, calls: keyof Rates): number {
+export function bytesPerCall(traffic: Traffic, calls: keyof CallRates): number {
   return traffic[calls] && Math.round(traffic.bytes[calls] / traffic[calls]);
 }
 
 /** How many times a provider counts a call of that size. */
-export function unitsPerCall(traffic: Traffic, calls: keyof Rates, unitBytes = Infinity): number {
+export function unitsPerCall(traffic: Traffic, calls: keyof CallRates, unitBytes = Infinity): number {
   return Math.max(1, Math.ceil(bytesPerCall(traffic, calls) / unitBytes));
 }
 
@@ -107,7 +107,7 @@ export function flowsOf(plan: Plan): readonly Flow[] {
 }
 
 function noTraffic(): Traffic {
-  const none = (): Rates => ({ reads: 0, writes: 0 });
+  const none = (): CallRates => ({ reads: 0, writes: 0 });
   return { ...none(), hot: none(), bytes: none(), messages: 0, waiting: 0, inFlight: new Map(), calls: new Map() };
 }
 
@@ -188,9 +188,9 @@ class Flow {
   }
 
   /** Lists the calls in the order in which they are made. What a box calls is listed only for the first call to it. */
-  spans(): readonly Span[] {
+  spans(): readonly CallSpan[] {
     const seen = new Set<Part>();
-    const below = (from: Part, reached: number, isWaiting: boolean): Span[] => {
+    const below = (from: Part, reached: number, isWaiting: boolean): CallSpan[] => {
       if (seen.has(from)) return [];
       seen.add(from);
       return this.visits.get(from)!.calls.flatMap((call) => {

@@ -7,7 +7,7 @@ import type { Plan } from '../../run/plan.ts';
 import { about, duration, rateAt } from '../words.ts';
 import { compact, loadText } from './words.ts';
 
-export interface BoxState {
+export interface MeasuredBox {
   /** The box's measurements. They are undefined while it is down, and until its first second is over. */
   readonly second: Second | undefined;
   /** What has been done to it, such as `down` or `10× slower`. Empty if nothing has. */
@@ -25,7 +25,7 @@ const NOTICEABLE = 0.01;
  * A snapshot of what a run measured in one second.
  * @param states by node
  */
-export function measuredSnapshot({ parts }: Plan, scale: number, states: readonly BoxState[]): Snapshot {
+export function measuredSnapshot({ parts }: Plan, scale: number, states: readonly MeasuredBox[]): Snapshot {
   const ofUsers = parts.flatMap(({ node, behavior }) => (behavior === 'users' && states[node]!.second) || []);
   const users = experienceOf(ofUsers);
   const sent = ofUsers.reduce((sum, { arrivals }) => sum + arrivals, 0);
@@ -44,7 +44,7 @@ export function measuredSnapshot({ parts }: Plan, scale: number, states: readonl
   };
 }
 
-function loadOf(part: Part, scale: number, { second, fault, change }: BoxState): Snapshot['boxes'][number] {
+function loadOf(part: Part, scale: number, { second, fault, change }: MeasuredBox): Snapshot['boxes'][number] {
   const own = [fault, second && symptomOf(part, scale, second)].filter(Boolean).join(', ');
   const trouble = own || (second && failedCallsOf(part, second));
   const common = { id: part.box.id, ...(trouble && { trouble }), ...(change && { change }) };

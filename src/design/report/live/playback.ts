@@ -1,13 +1,13 @@
 /** A run as a series of snapshots: that of a row of "What breaks first?", or that of a fault which somebody chose. */
 import type { Part } from '../../run/part.ts';
-import type { Fault, Playback, Snapshot } from '../../../shared/contract/design/live.ts';
+import type { BoxFault, Playback, Snapshot } from '../../../shared/contract/design/live.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Design } from '../../run/design.ts';
 import { planOf } from '../../run/plan.ts';
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import type { Row } from '../answers.ts';
+import type { ReportRow } from '../answers.ts';
 import { listFailures } from '../failures.ts';
 import { measureBaseline } from '../incident.ts';
 import { ownLoad } from '../load.ts';
@@ -18,12 +18,12 @@ import { applyCounts } from '../capacity/sizing.ts';
 import { withPlainLabels } from '../words.ts';
 import { measuredSnapshot } from './measured.ts';
 
-export type Story = Pick<Row, 'cause' | 'effect' | 'links' | 'replay'>;
+export type PlaybackStory = Pick<ReportRow, 'cause' | 'effect' | 'links' | 'replay'>;
 
 /** A fault of a box, or the loss of a zone or a region, at a multiple of the design's load. */
 export interface FaultInjection {
   readonly target: { readonly id: string } | { readonly place: string };
-  readonly fault: Fault;
+  readonly fault: BoxFault;
   readonly factor: number;
 }
 
@@ -35,7 +35,7 @@ const MAX_STEPS = 1_500_000;
  * The story of one failure in a design, for playback.
  * @throws UserError if no request would notice it
  */
-export function injectFault(drawn: Design, { target, fault, factor }: FaultInjection): Story {
+export function injectFault(drawn: Design, { target, fault, factor }: FaultInjection): PlaybackStory {
   const design = withPlainLabels(drawn);
   const failure = listFailures(planOf(design)).find(({ key, place }) =>
     'id' in target ? key === `${fault} ${target.id}` : place === target.place,
@@ -45,7 +45,7 @@ export function injectFault(drawn: Design, { target, fault, factor }: FaultInjec
   return runFailure(checkUp(design, load), measureBaseline(design, load), failure).row;
 }
 
-export function recordPlayback(drawn: Design, { cause, effect, links = [], replay }: Story): Playback {
+export function recordPlayback(drawn: Design, { cause, effect, links = [], replay }: PlaybackStory): Playback {
   const { scale, schedule, seed, counts = [] } = replay;
   const trial = new Trial(applyCounts(withPlainLabels(drawn), counts), scale, schedule, seed);
   const blows = schedule.filter(({ action }) => action.kind !== 'command' || !action.command.startsWith('load'));

@@ -1,5 +1,5 @@
 /** The path of each kind of request with the time at each step, and the edit that corrects a path. */
-import type { Trace } from '../../../shared/contract/design/live.ts';
+import type { RequestTrace } from '../../../shared/contract/design/live.ts';
 import { percent } from '../../../shared/util/numbers.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { requestsOf, type Design } from '../../run/design.ts';
@@ -11,7 +11,7 @@ import { designIn } from '../../drawing/reading/read-design.ts';
 import { applyTextEdits, itemsReplaced, lineAfter } from '../../drawing/editing/text-edits.ts';
 import { about, duration } from '../words.ts';
 
-export function buildTraces(plan: Plan): readonly Trace[] {
+export function buildTraces(plan: Plan): readonly RequestTrace[] {
   return plan.requests.map(({ name }, kind) => {
     const flow = flowsOf(plan)[kind]!;
     const spans = flow.spans();

@@ -5,10 +5,10 @@
  */
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { MILLISECOND, type Micros } from '../../../engine/sim/time.ts';
-import type { Command } from '../commands.ts';
-import { NO_DATA, type Call, type ReplyStatus, type Request } from '../messages.ts';
-import type { Reading } from './component.ts';
-import type { Job, Progress } from './job.ts';
+import type { DesignCommand } from '../commands.ts';
+import { NO_DATA, type CallMessage, type ReplyStatus, type UserRequest } from '../messages.ts';
+import type { ComponentReading } from './component.ts';
+import type { AcceptedCall, RouteProgress } from './job.ts';
 import type { Site } from './site.ts';
 import { Station, stationState } from './station.ts';
 
@@ -27,9 +27,9 @@ export class Cache extends Station {
     cold: 0,
     lost: 0,
     /** The readers that wait for each key that is being loaded. */
-    parked: new Map<number, readonly Progress[]>(),
+    parked: new Map<number, readonly RouteProgress[]>(),
     /** The last write to each key that the cache has acknowledged and not yet passed on. */
-    dirty: new Map<number, Job>(),
+    dirty: new Map<number, AcceptedCall>(),
     hits: 0,
     misses: 0,
   };
@@ -39,7 +39,7 @@ export class Cache extends Station {
     super(site, new Array<number>(servers).fill(1), servers);
   }
 
-  override get requests(): readonly Request[] {
+  override get requests(): readonly UserRequest[] {
     return [...super.requests, ...[...this.state.dirty.values()].map(({ call }) => call.request)];
   }
 
@@ -60,7 +60,7 @@ export class Cache extends Station {
     return this.state.lost < this.settings.servers;
   }
 
-  protected assign(from: NodeId, call: Call): Job {
+  protected assign(from: NodeId, call: CallMessage): AcceptedCall {
     const { lost } = this.state;
     const { servers, replicas } = this.settings;
     const key = this.partitionKeyOf(call.request);
@@ -70,13 +70,13 @@ export class Cache extends Station {
     return { call, from, arrivedAt, server, pool: server };
   }
 
-  protected isLost(job: Job): boolean {
+  protected isLost(job: AcceptedCall): boolean {
     const { replicas, writeBehind } = this.settings;
     const isKeptByReplica = replicas > 0 && writeBehind && this.writes(job.call.request);
     return job.server < this.state.lost || (!isKeptByReplica && this.isForgotten(job));
   }
 
-  protected serve(progress: Progress): void {
+  protected serve(progress: RouteProgress): void {
     const { state } = this;
     const { job } = progress;
     const { request, purpose, version } = job.call;
@@ -99,14 +99,14 @@ export class Cache extends Station {
     else this.load(progress, []);
   }
 
-  protected override finish(progress: Progress, outcome: ReplyStatus): void {
+  protected override finish(progress: RouteProgress, outcome: ReplyStatus): void {
     const { request, purpose } = progress.job.call;
     if (outcome === 'yes' && purpose === 'call') this.put(this.keyOf(request), Math.max(0, progress.version));
     if (outcome !== 'yes' && this.settings.writeBehind && this.writes(request)) this.keep(progress.job);
     super.finish(progress, outcome);
   }
 
-  protected override obey(command: Command): void {
+  protected override obey(command: DesignCommand): void {
     const { state, settings, context } = this;
     super.obey(command);
     if (command.verb === 'empty') {
@@ -126,7 +126,7 @@ export class Cache extends Station {
     }
   }
 
-  protected override read(): Reading {
+  protected override read(): ComponentReading {
     const { state } = this;
     const { scale } = this.site;
     const reading = { ...super.read(), hits: state.hits * scale, misses: state.misses * scale };
@@ -139,7 +139,7 @@ export class Cache extends Station {
     this.context.note({ note: 'failed-over', lost: [] });
   }
 
-  private writeBehind(job: Job): void {
+  private writeBehind(job: AcceptedCall): void {
     const { request } = job.call;
     this.put(this.keyOf(request), request.at);
     this.reply(job, 'yes', NO_DATA);
@@ -147,7 +147,7 @@ export class Cache extends Station {
   }
 
   /** Of two writes to a key, only the newer one needs to be passed on. */
-  private keep(job: Job): void {
+  private keep(job: AcceptedCall): void {
     const { state, context } = this;
     const key = this.keyOf(job.call.request);
     const other = state.dirty.get(key);
@@ -166,7 +166,7 @@ export class Cache extends Station {
   }
 
   /** An entry stands for as many keys as a request does, so a cold cache warms up in the same time at any scale. */
-  private keyOf({ key }: Request): number {
+  private keyOf({ key }: UserRequest): number {
     const { servers } = this.settings;
     return (key % servers) + servers * Math.ceil(Math.floor(key / servers) / this.site.scale);
   }
@@ -176,7 +176,7 @@ export class Cache extends Station {
   }
 
   /** A lookup has no route here: it is answered with a miss, and its caller loads the key. */
-  private load(loader: Progress, others: readonly Progress[]): void {
+  private load(loader: RouteProgress, others: readonly RouteProgress[]): void {
     const key = this.keyOf(loader.job.call.request);
     if (this.settings.oneLoader) {
       this.state.parked.set(key, others);
@@ -192,7 +192,7 @@ export class Cache extends Station {
   }
 
   /** @returns the readers who waited */
-  private endLease(key: number): readonly Progress[] {
+  private endLease(key: number): readonly RouteProgress[] {
     const parked = this.state.parked.get(key) ?? [];
     this.state.parked.delete(key);
     this.context.cancelTimer(`lease ${key}`);

@@ -2,21 +2,21 @@
 import { Breaker, type Generation } from '../../../engine/queueing/breaker.ts';
 import { RetryBudget } from '../../../engine/queueing/retry-budget.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import { Stateful, type Parts } from '../../../engine/sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../../../engine/sim/stateful.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import { KINDS } from '../kinds.ts';
 import type { ArrowSecond } from '../measurements.ts';
-import { NO_DATA, type Call, type Reply, type ReplyStatus } from '../messages.ts';
+import { NO_DATA, type CallMessage, type CallReply, type ReplyStatus } from '../messages.ts';
 import type { CallSettings } from '../settings.ts';
 import { Gauge } from '../../../engine/queueing/gauge.ts';
-import type { Progress } from './job.ts';
+import type { RouteProgress } from './job.ts';
 import { Pool } from '../../../engine/queueing/pool.ts';
 import type { Site } from './site.ts';
 import { Bulkhead } from './bulkhead.ts';
 
-export interface Attempt {
-  readonly call: Call;
-  readonly progress: Progress;
+export interface CallAttempt {
+  readonly call: CallMessage;
+  readonly progress: RouteProgress;
   /** Whether an earlier attempt may have had an effect. */
   readonly isInDoubt: boolean;
   readonly madeAt: Micros;
@@ -25,7 +25,7 @@ export interface Attempt {
   readonly generation: Generation;
 }
 
-export type OnEnd = (callee: Callee, attempt: Attempt, outcome: ReplyStatus, version: number) => void;
+export type OnEnd = (callee: Callee, attempt: CallAttempt, outcome: ReplyStatus, version: number) => void;
 
 /** How long a callee must be silent before its caller checks on it, and how often it does. */
 const PROBE_INTERVAL: Micros = SECOND;
@@ -35,7 +35,7 @@ const PATIENCE: Micros = 10 * SECOND;
 export class Callee extends Stateful {
   state = {
     /** The open attempts, by the id of the call, oldest first. */
-    attempts: new Map<number, Attempt>(),
+    attempts: new Map<number, CallAttempt>(),
     hasTimer: false,
     silentSince: null as Micros | null,
     probedAt: 0,
@@ -77,19 +77,19 @@ export class Callee extends Stateful {
     if (connections < Infinity) this.pool = new Pool(site, -1 - node, connections, time, (id) => this.connect(id));
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     const { breaker, budget, waiting, pool, bulkhead } = this;
     return { breaker, budget, waiting, pool: pool ? [pool] : [], bulkhead: bulkhead ? [bulkhead] : [] };
   }
 
   /** Sends a call that nobody waits for. */
-  tell(call: Call): void {
+  tell(call: CallMessage): void {
     this.state.calls++;
     this.site.context.send(this.node, call);
   }
 
   /** @returns false if the bulkhead is full or the breaker is open. Otherwise `onEnd` follows. */
-  ask(call: Call, progress: Progress, isInDoubt: boolean): boolean {
+  ask(call: CallMessage, progress: RouteProgress, isInDoubt: boolean): boolean {
     const { state, pool, settings } = this;
     const now = this.site.context.now();
     if (this.bulkhead?.isFull(now)) return false;
@@ -106,7 +106,7 @@ export class Callee extends Stateful {
     return true;
   }
 
-  onReply({ id, outcome, version }: Reply): void {
+  onReply({ id, outcome, version }: CallReply): void {
     this.onSignOfLife();
     const attempt = this.state.attempts.get(id);
     if (attempt) this.end(attempt, outcome, version);
@@ -149,7 +149,7 @@ export class Callee extends Stateful {
     return !state.isAvoided;
   }
 
-  mayRetry({ call }: Attempt): boolean {
+  mayRetry({ call }: CallAttempt): boolean {
     const { retries, retryBudget } = this.settings;
     return call.attempt <= retries && (!retryBudget || this.budget.pay());
   }
@@ -179,7 +179,7 @@ export class Callee extends Stateful {
     return true;
   }
 
-  private end(attempt: Attempt, outcome: ReplyStatus, version: number): void {
+  private end(attempt: CallAttempt, outcome: ReplyStatus, version: number): void {
     const { state, settings } = this;
     const now = this.site.context.now();
     state.attempts.delete(attempt.call.id);

@@ -1,22 +1,22 @@
 /** Makes a component's calls: chooses the callee, and retries. */
 import { backoff } from '../../../engine/queueing/backoff.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import { Stateful, type Parts } from '../../../engine/sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../../../engine/sim/stateful.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { Kind } from '../kinds.ts';
-import { NO_DATA, type Call, type ReplyStatus, type Request } from '../messages.ts';
-import type { Hop, RouteStep } from '../routes.ts';
-import { Callee, type Attempt } from './callee.ts';
-import type { Progress } from './job.ts';
+import { NO_DATA, type CallMessage, type ReplyStatus, type UserRequest } from '../messages.ts';
+import type { RouteHop, RouteStep } from '../routes.ts';
+import { Callee, type CallAttempt } from './callee.ts';
+import type { RouteProgress } from './job.ts';
 import { Relay } from './relay.ts';
 import type { Site } from './site.ts';
 
-export type OnResult = (progress: Progress, outcome: ReplyStatus, version: number) => void;
+export type OnResult = (progress: RouteProgress, outcome: ReplyStatus, version: number) => void;
 
 /** Calls that are made in parallel, and what those that have ended have brought. */
 interface Batch {
   /** The progress at the batch's last step. */
-  readonly progress: Progress;
+  readonly progress: RouteProgress;
   readonly open: number;
   readonly outcome: ReplyStatus;
   readonly version: number;
@@ -32,8 +32,8 @@ const ROUTE_BY_KEY: ReadonlySet<Kind> = new Set(['users', 'gateway', 'cdn']);
 export class Caller extends Stateful {
   state: {
     nextId: number;
-    /** The retries that are backing off, by the name of their timer. */ backingOff: Map<string, Attempt>;
-    lagging: Map<string, { readonly call: Call; readonly to: NodeId }>;
+    /** The retries that are backing off, by the name of their timer. */ backingOff: Map<string, CallAttempt>;
+    lagging: Map<string, { readonly call: CallMessage; readonly to: NodeId }>;
     batches: Map<number, Batch>;
   };
   readonly callees: readonly Callee[];
@@ -57,12 +57,12 @@ export class Caller extends Stateful {
     this.relays = new Map(site.part.outboxes.map((node) => [node, new Relay(site, this.byNode[node]!)]));
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { callees: this.callees, relays: [...this.relays.values()] };
   }
 
   /** The requests that the caller is working on. */
-  get requests(): readonly Request[] {
+  get requests(): readonly UserRequest[] {
     const attempts = [this.state.backingOff, this.state.lagging, ...this.callees.map(({ state }) => state.attempts)];
     const unsent = [...this.relays.values()].flatMap(({ requests }) => requests);
     return [...attempts.flatMap((each) => [...each.values()].map(({ call }) => call.request)), ...unsent];
@@ -73,13 +73,13 @@ export class Caller extends Stateful {
   }
 
   /** Makes the call of the job's present step. `onStepDone` follows, perhaps at once. */
-  call(progress: Progress, attempt = 1, isInDoubt = false): void {
+  call(progress: RouteProgress, attempt = 1, isInDoubt = false): void {
     const { call: cause } = progress.job;
     const step = this.site.part.routes[cause.request.kind]![progress.step]!;
     const { to, waits, isLast, lag, isOutbox } = this.choose(step, cause.request);
     const callee = this.byNode[to]!;
     const { timeout, idempotencyKey } = callee.settings;
-    const call: Call = {
+    const call: CallMessage = {
       type: 'call',
       id: this.state.nextId++,
       request: cause.request,
@@ -101,7 +101,7 @@ export class Caller extends Stateful {
   }
 
   /** Makes the calls of these steps at once. `onStepDone` follows when the slowest has ended. */
-  callInParallel(progress: Progress, steps: readonly number[]): void {
+  callInParallel(progress: RouteProgress, steps: readonly number[]): void {
     const batch = this.state.nextId++;
     const last = { ...progress, step: steps.at(-1)! };
     this.state.batches.set(batch, { progress: last, open: steps.length, outcome: 'yes', version: NO_DATA });
@@ -121,7 +121,7 @@ export class Caller extends Stateful {
   }
 
   /** The writes that a lost primary hadn't sent yet never reach its replicas. */
-  dropLagging(isLost: (request: Request) => boolean): void {
+  dropLagging(isLost: (request: UserRequest) => boolean): void {
     for (const [timer, { call }] of this.state.lagging) {
       if (!isLost(call.request)) continue;
       this.state.lagging.delete(timer);
@@ -129,7 +129,7 @@ export class Caller extends Stateful {
     }
   }
 
-  private onResult(progress: Progress, outcome: ReplyStatus, version: number): void {
+  private onResult(progress: RouteProgress, outcome: ReplyStatus, version: number): void {
     if (progress.batch === undefined) return this.onStepDone(progress, outcome, version);
     const { batches } = this.state;
     const before = batches.get(progress.batch)!;
@@ -144,13 +144,13 @@ export class Caller extends Stateful {
     this.onStepDone(after.progress, after.outcome, after.version);
   }
 
-  private tellLater(to: NodeId, call: Call, lag: Micros): void {
+  private tellLater(to: NodeId, call: CallMessage, lag: Micros): void {
     const timer = `replicate ${call.id}`;
     this.state.lagging.set(timer, { call, to });
     this.site.context.setTimer(timer, Math.round(lag));
   }
 
-  private choose({ options, standbys }: RouteStep, { key }: Request): Hop {
+  private choose({ options, standbys }: RouteStep, { key }: UserRequest): RouteHop {
     if (options.length === 1 && standbys.length === 0) return options[0]!;
     // A balancer may have dozens of options and chooses for every request, so this allocates only if one is silent.
     let alive = options;
@@ -167,7 +167,7 @@ export class Caller extends Stateful {
     return alive[0]!;
   }
 
-  private onEnd(callee: Callee, attempt: Attempt, outcome: ReplyStatus, version: number): void {
+  private onEnd(callee: Callee, attempt: CallAttempt, outcome: ReplyStatus, version: number): void {
     const { progress, call } = attempt;
     if (this.site.part.outboxes.includes(callee.node)) return this.relays.get(callee.node)!.onEnd(attempt, outcome);
     if (outcome === 'yes') return this.onResult(progress, outcome, version);

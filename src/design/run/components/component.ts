@@ -1,25 +1,25 @@
 /** What all components share: they take calls, follow a request's route, take commands, and measure themselves. */
 import { Actor } from '../../../engine/sim/actor.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { Parts } from '../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../engine/sim/stateful.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
-import { commandsOf, readCommand, type Command } from '../commands.ts';
+import { commandsOf, readCommand, type DesignCommand } from '../commands.ts';
 import { recordSecond, type Second } from '../measurements.ts';
 import {
   NO_DATA,
-  type Call,
+  type CallMessage,
   type DesignMessage,
   type DesignNote,
   type ReplyStatus,
-  type Request,
+  type UserRequest,
 } from '../messages.ts';
 import { isTaken, type RouteStep } from '../routes.ts';
 import type { Settings } from '../settings.ts';
 import { Caller } from './caller.ts';
-import type { Progress } from './job.ts';
+import type { RouteProgress } from './job.ts';
 import type { Site } from './site.ts';
 
-export type Reading = Partial<Omit<Second, 'at'>>;
+export type ComponentReading = Partial<Omit<Second, 'at'>>;
 
 const NOTHING = { arrivals: 0, refused: 0, busy: 0, queue: 0, wait: 0, hits: 0, misses: 0, requests: [] };
 const NO_STEPS: readonly RouteStep[] = [];
@@ -36,12 +36,12 @@ export abstract class Component extends Actor<DesignMessage, DesignNote> {
     this.caller = new Caller(site, (progress, outcome, version) => this.onResult(progress, outcome, version));
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { caller: this.caller };
   }
 
   /** The requests that the component has in memory. */
-  get requests(): readonly Request[] {
+  get requests(): readonly UserRequest[] {
     return this.caller.requests;
   }
 
@@ -94,23 +94,23 @@ export abstract class Component extends Actor<DesignMessage, DesignNote> {
     return `${part.box.id} doesn't take "${text}". Try ${examples.join(', ')}.`;
   }
 
-  protected abstract onCall(from: NodeId, call: Call): void;
+  protected abstract onCall(from: NodeId, call: CallMessage): void;
   /** The job has come to the end of its route, or has failed on it. */
-  protected abstract finish(progress: Progress, outcome: ReplyStatus): void;
-  protected abstract obey(command: Command): void;
+  protected abstract finish(progress: RouteProgress, outcome: ReplyStatus): void;
+  protected abstract obey(command: DesignCommand): void;
   /** What has happened since the last call. */
-  protected abstract read(): Reading;
+  protected abstract read(): ComponentReading;
 
   protected get isReachable(): boolean {
     return true;
   }
 
-  protected writes({ kind }: Request): boolean {
+  protected writes({ kind }: UserRequest): boolean {
     return this.site.plan.requests[kind]!.writes;
   }
 
   /** Makes the next call on the job's route. */
-  protected proceed(progress: Progress): void {
+  protected proceed(progress: RouteProgress): void {
     const route = this.routeOf(progress.job.call);
     const step = route[progress.step];
     if (!step) this.finish(progress, 'yes');
@@ -120,7 +120,7 @@ export abstract class Component extends Actor<DesignMessage, DesignNote> {
     else this.caller.call(progress);
   }
 
-  protected onResult(progress: Progress, outcome: ReplyStatus, version: number): void {
+  protected onResult(progress: RouteProgress, outcome: ReplyStatus, version: number): void {
     const { call } = progress.job;
     const { purpose, isOptional } = this.routeOf(call)[progress.step]!;
     if (outcome === 'yes' || isOptional)
@@ -129,18 +129,18 @@ export abstract class Component extends Actor<DesignMessage, DesignNote> {
     else this.finish(progress, progress.step > 0 && this.writes(call.request) ? 'unknown' : outcome);
   }
 
-  private makes(step: RouteStep, { job, isHit }: Progress): boolean {
+  private makes(step: RouteStep, { job, isHit }: RouteProgress): boolean {
     return !(step.onMiss && isHit) && isTaken(step, this.site.part.node, job.call.request);
   }
 
   /** On a route, the lookups in caches come first, then all calls, then what is put into the caches. */
-  private callsLeft(route: readonly RouteStep[], progress: Progress): readonly number[] {
+  private callsLeft(route: readonly RouteStep[], progress: RouteProgress): readonly number[] {
     return route.flatMap((step, at) =>
       at >= progress.step && step.purpose === 'call' && this.makes(step, progress) ? at : [],
     );
   }
 
-  private routeOf({ request, purpose, isLast }: Call): readonly RouteStep[] {
+  private routeOf({ request, purpose, isLast }: CallMessage): readonly RouteStep[] {
     return isLast || purpose !== 'call' ? NO_STEPS : this.site.part.routes[request.kind]!;
   }
 
@@ -163,6 +163,10 @@ export abstract class Component extends Actor<DesignMessage, DesignNote> {
   }
 }
 
-function advanceProgress({ job, workerSince, step, version }: Progress, found: number, isHit: boolean): Progress {
+function advanceProgress(
+  { job, workerSince, step, version }: RouteProgress,
+  found: number,
+  isHit: boolean,
+): RouteProgress {
   return { job, workerSince, step: step + 1, version: Math.max(version, found), isHit };
 }

@@ -1,6 +1,6 @@
 /** The cores and the network interfaces behind each pool of a box. A job that has a worker may still wait for them. */
 import { FluidQueue } from '../../../engine/queueing/fluid-queue.ts';
-import { Stateful, type Parts } from '../../../engine/sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../../../engine/sim/stateful.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { Site } from './site.ts';
 
@@ -25,7 +25,7 @@ export class Hardware extends Stateful {
     this.keys = box.keyRate !== undefined ? [new FluidQueue(site.context.now())] : [];
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { processors: this.processors, links: this.links, keys: this.keys };
   }
 

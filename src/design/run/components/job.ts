@@ -1,10 +1,10 @@
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
-import type { Call } from '../messages.ts';
+import type { CallMessage } from '../messages.ts';
 
 /** A call that a component has taken on. */
-export interface Job {
-  readonly call: Call;
+export interface AcceptedCall {
+  readonly call: CallMessage;
   readonly from: NodeId;
   readonly arrivedAt: Micros;
   /** Which of the box's servers or partitions has it, and in which pool it finds a worker. */
@@ -15,8 +15,8 @@ export interface Job {
 }
 
 /** How far a job has come on its route. */
-export interface Progress {
-  readonly job: Job;
+export interface RouteProgress {
+  readonly job: AcceptedCall;
   /** When its worker began, after any wait for a core, the network or a lock; null if it has none. */
   readonly workerSince: Micros | null;
   readonly step: number;

@@ -6,15 +6,15 @@
 import { leastLoaded } from '../../../engine/building-blocks/balancing-policies.ts';
 import { isFreeAt, nextHold, type Hold } from '../../../engine/queueing/hold.ts';
 import type { DurableStore, NodeId } from '../../../engine/sim/process.ts';
-import type { Parts } from '../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../engine/sim/stateful.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
-import type { Command } from '../commands.ts';
+import type { DesignCommand } from '../commands.ts';
 import { isPartitionedLog } from '../kinds.ts';
-import { NO_DATA, type Call, type DesignMessage, type Reply, type Request } from '../messages.ts';
+import { NO_DATA, type CallMessage, type DesignMessage, type CallReply, type UserRequest } from '../messages.ts';
 import type { ArrowSecond } from '../measurements.ts';
-import type { Hop } from '../routes.ts';
-import type { Reading } from './component.ts';
-import type { Job, Progress } from './job.ts';
+import type { RouteHop } from '../routes.ts';
+import type { ComponentReading } from './component.ts';
+import type { AcceptedCall, RouteProgress } from './job.ts';
 import { FifoQueue } from '../../../engine/queueing/fifo-queue.ts';
 import { slotsFor } from '../../../engine/queueing/pool.ts';
 import type { Site } from './site.ts';
@@ -24,7 +24,7 @@ import { Station, stationState } from './station.ts';
 interface Message {
   /** The message's position in that log. */
   readonly position: number;
-  readonly request: Request;
+  readonly request: UserRequest;
   readonly hasIdempotencyKey: boolean;
   /** An index into `Queue.subscriptions`. */
   readonly subscription: number;
@@ -78,7 +78,7 @@ export class Queue extends Station {
     redeliveries: new Map<NodeId, number>(),
   };
   /** The consumers that share each subscription. */
-  private readonly subscriptions: (readonly Hop[])[] = [];
+  private readonly subscriptions: (readonly RouteHop[])[] = [];
   /** The subscriptions that get each kind of request. */
   private readonly subscribers: readonly (readonly number[])[];
   private readonly backlogs: readonly FifoQueue<Message>[];
@@ -96,11 +96,11 @@ export class Queue extends Station {
     this.backlogs = this.subscriptions.map(() => new FifoQueue());
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { ...super.parts, backlogs: this.backlogs };
   }
 
-  override get requests(): readonly Request[] {
+  override get requests(): readonly UserRequest[] {
     const delivered = this.settings.earlyAck ? [] : [...this.state.deliveries.values()].map(({ message }) => message);
     const messages = [...delivered, ...this.backlogs.flatMap(({ items }) => items)];
     return [...super.requests, ...messages.map(({ request }) => request)];
@@ -123,7 +123,7 @@ export class Queue extends Station {
     else super.onTimer(name);
   }
 
-  protected assign(from: NodeId, call: Call): Job {
+  protected assign(from: NodeId, call: CallMessage): AcceptedCall {
     return {
       call,
       from,
@@ -133,11 +133,11 @@ export class Queue extends Station {
     };
   }
 
-  protected isLost({ server }: Job): boolean {
+  protected isLost({ server }: AcceptedCall): boolean {
     return this.state.isElecting && server % BROKERS === 0;
   }
 
-  protected override obey(command: Command): void {
+  protected override obey(command: DesignCommand): void {
     super.obey(command);
     if (command.verb !== 'fail over') return;
     this.state.isElecting = true;
@@ -145,7 +145,7 @@ export class Queue extends Station {
     this.context.setTimer('failover', Math.round(this.settings.failover));
   }
 
-  protected serve({ job }: Progress): void {
+  protected serve({ job }: RouteProgress): void {
     const { context } = this;
     const { log } = context.store;
     const { request, hasIdempotencyKey, isLast } = job.call;
@@ -168,7 +168,7 @@ export class Queue extends Station {
     this.deliver();
   }
 
-  protected override read(): Reading {
+  protected override read(): ComponentReading {
     const { state } = this;
     const { scale } = this.site;
     const arrows = [...state.windows.keys()].map((to): ArrowSecond => {
@@ -198,7 +198,7 @@ export class Queue extends Station {
     this.context.note({ note: 'failed-over', lost: [] });
   }
 
-  private broadcast(job: Job): void {
+  private broadcast(job: AcceptedCall): void {
     const { state, context } = this;
     const { call } = job;
     this.reply(job, 'yes', NO_DATA);
@@ -230,7 +230,7 @@ export class Queue extends Station {
   private deliver(): void {
     const { taken, windows } = this.state;
     const groups = Math.ceil(this.settings.messageGroups / this.site.scale);
-    const loadOf = ({ to }: Hop): number => (taken.get(to) ?? 0) / windows.get(to)!;
+    const loadOf = ({ to }: RouteHop): number => (taken.get(to) ?? 0) / windows.get(to)!;
     this.backlogs.forEach((backlog, subscription) => {
       while (backlog.length > 0 && this.state.deliveries.size < groups) {
         const idlest = leastLoaded(this.subscriptions[subscription]!, loadOf);
@@ -240,7 +240,7 @@ export class Queue extends Station {
     });
   }
 
-  private send(message: Message, { to, isLast }: Hop): void {
+  private send(message: Message, { to, isLast }: RouteHop): void {
     const { state, context, settings } = this;
     const { request } = message;
     const id = state.nextId++;
@@ -270,7 +270,7 @@ export class Queue extends Station {
     });
   }
 
-  private onAcknowledgment({ id, outcome, servers }: Reply): void {
+  private onAcknowledgment({ id, outcome, servers }: CallReply): void {
     const { state, settings } = this;
     const delivery = state.deliveries.get(id);
     if (!delivery || delivery.hasFailed) return;

@@ -1,9 +1,9 @@
 /** The rate limits of a box: one for each partition, and a second one where writes have their own. */
 import { TokenBucket } from '../../../engine/queueing/token-bucket.ts';
-import { Stateful, type Parts } from '../../../engine/sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../../../engine/sim/stateful.ts';
 import { unitsOf } from '../payloads.ts';
 import { otherKeysOf } from '../plan.ts';
-import type { Job } from './job.ts';
+import type { AcceptedCall } from './job.ts';
 import type { Site } from './site.ts';
 
 /** In a scaled run, a few requests that happen to come together must not exhaust a rate limit. */
@@ -49,12 +49,12 @@ export class RateLimits extends Stateful {
     );
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { buckets: this.buckets };
   }
 
   /** @param weight how many calls the job stands for. They are for different keys */
-  admit({ call: { request }, server, arrivedAt }: Job, weight: number): boolean {
+  admit({ call: { request }, server, arrivedAt }: AcceptedCall, weight: number): boolean {
     if (this.buckets.length === 0) return true;
     const partition = this.splits ? Math.min(1, request.key) : server % this.partitions;
     const isWrite = this.hasWriteLimit && this.site.plan.requests[request.kind]!.writes;

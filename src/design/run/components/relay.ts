@@ -3,17 +3,17 @@
  * acknowledged it, so it arrives at least once. After a failure the relay pauses, and then catches up with a slow start.
  */
 import { FifoQueue } from '../../../engine/queueing/fifo-queue.ts';
-import { Stateful, type Parts } from '../../../engine/sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../../../engine/sim/stateful.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
-import type { Call, ReplyStatus, Request } from '../messages.ts';
+import type { CallMessage, ReplyStatus, UserRequest } from '../messages.ts';
 import type { Callee } from './callee.ts';
-import type { Progress } from './job.ts';
+import type { RouteProgress } from './job.ts';
 import type { Site } from './site.ts';
 
 interface Change {
   /** The call's id stays the same through all attempts, so a late acknowledgment counts. */
-  readonly call: Call;
-  readonly progress: Progress;
+  readonly call: CallMessage;
+  readonly progress: RouteProgress;
 }
 
 const PAUSE: Micros = SECOND;
@@ -34,11 +34,11 @@ export class Relay extends Stateful {
     this.name = `outbox ${callee.node}`;
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { backlog: this.backlog };
   }
 
-  get requests(): readonly Request[] {
+  get requests(): readonly UserRequest[] {
     return this.backlog.items.map(({ call }) => call.request);
   }
 
@@ -74,7 +74,7 @@ export class Relay extends Stateful {
     this.send();
   }
 
-  private record({ id }: Call, change: Change | null): void {
+  private record({ id }: CallMessage, change: Change | null): void {
     const { store } = this.site.context;
     store.set(`${this.name} ${id}`, change);
     store.sync();

@@ -3,15 +3,15 @@
  * they nearly do behind a balancer that picks the least busy one.
  */
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { Parts } from '../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../engine/sim/stateful.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
-import type { Command } from '../commands.ts';
+import type { DesignCommand } from '../commands.ts';
 import { KINDS } from '../kinds.ts';
-import { NO_DATA, type Call, type ReplyStatus } from '../messages.ts';
+import { NO_DATA, type CallMessage, type ReplyStatus } from '../messages.ts';
 import { SETTINGS } from '../settings.ts';
-import type { Reading } from './component.ts';
+import type { ComponentReading } from './component.ts';
 import { Connections, HERD_INTERVAL } from './connections.ts';
-import type { Job, Progress } from './job.ts';
+import type { AcceptedCall, RouteProgress } from './job.ts';
 import type { Site } from './site.ts';
 import { Station, stationState } from './station.ts';
 
@@ -44,7 +44,7 @@ export class Server extends Station {
     this.connections = new Connections(site);
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { ...super.parts, connections: this.connections };
   }
 
@@ -72,7 +72,7 @@ export class Server extends Station {
     return this.settings.queueLimit * this.alive;
   }
 
-  protected assign(from: NodeId, call: Call): Job {
+  protected assign(from: NodeId, call: CallMessage): AcceptedCall {
     const { servers, lost } = this.state;
     const arrivedAt = this.context.now();
     // Consumers fetch their messages, so one that is gone gets no more of them.
@@ -83,11 +83,11 @@ export class Server extends Station {
     return { call, from, arrivedAt, server: this.context.random.between(first, servers - 1), pool: 0 };
   }
 
-  protected isLost(job: Job): boolean {
+  protected isLost(job: AcceptedCall): boolean {
     return job.server < this.state.lost || this.isForgotten(job);
   }
 
-  protected override isConnected({ from }: Job): boolean {
+  protected override isConnected({ from }: AcceptedCall): boolean {
     if (this.site.part.clients.count === 0) return true;
     const { behavior, box } = this.site.plan.parts[from]!;
     const isFromUsers = KINDS[box.kind].chooses && behavior !== 'queue';
@@ -102,26 +102,26 @@ export class Server extends Station {
     return this.context.now() < SECOND ? settings.time : settings.time + settings.coldStart;
   }
 
-  protected override cpuTime(job: Job): Micros {
+  protected override cpuTime(job: AcceptedCall): Micros {
     return this.settings.cpuTime + (this.isHerd(job) ? this.settings.handshakeTime : 0);
   }
 
-  protected serve(progress: Progress): void {
+  protected serve(progress: RouteProgress): void {
     this.charge(progress.job.call);
     this.proceed(progress);
   }
 
-  protected override reply(job: Job, outcome: ReplyStatus, found: number): void {
+  protected override reply(job: AcceptedCall, outcome: ReplyStatus, found: number): void {
     const { servers } = this.state;
     if (this.isHerd(job)) this.connections.end(this.clientsIn(job), outcome === 'yes');
     else super.reply(job, outcome, found, servers === this.settings.servers ? undefined : servers);
   }
 
-  protected override onLost(job: Job): void {
+  protected override onLost(job: AcceptedCall): void {
     if (this.isHerd(job)) this.connections.end(this.clientsIn(job), false);
   }
 
-  protected override obey(command: Command): void {
+  protected override obey(command: DesignCommand): void {
     const { state, context, alive } = this;
     super.obey(command);
     if (command.verb === 'empty') {
@@ -144,7 +144,7 @@ export class Server extends Station {
     return Math.max(super.readBusy(), this.connections.busy);
   }
 
-  protected override read(): Reading {
+  protected override read(): ComponentReading {
     const reading = super.read();
     if (this.settings.autoscaling && this.state.starting === 0) this.autoscale(reading.busy!);
     return reading;
@@ -230,11 +230,11 @@ export class Server extends Station {
     });
   }
 
-  private isHerd({ from }: Job): boolean {
+  private isHerd({ from }: AcceptedCall): boolean {
     return from === this.context.node;
   }
 
-  private clientsIn({ call }: Job): number {
+  private clientsIn({ call }: AcceptedCall): number {
     return Math.round(call.request.herd! * this.site.scale);
   }
 }

@@ -1,13 +1,20 @@
 /** A component where calls wait for a worker, take some time, and get an answer. */
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { Parts } from '../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../engine/sim/stateful.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
-import type { Command } from '../commands.ts';
-import { NO_DATA, type Call, type Refusal, type Reply, type ReplyStatus, type Request } from '../messages.ts';
+import type { DesignCommand } from '../commands.ts';
+import {
+  NO_DATA,
+  type CallMessage,
+  type RefusalReason,
+  type CallReply,
+  type ReplyStatus,
+  type UserRequest,
+} from '../messages.ts';
 import { showsWrites } from '../plan.ts';
-import { Component, type Reading } from './component.ts';
+import { Component, type ComponentReading } from './component.ts';
 import { Hardware } from './hardware.ts';
-import type { Job, Progress } from './job.ts';
+import type { AcceptedCall, RouteProgress } from './job.ts';
 import { Pool } from '../../../engine/queueing/pool.ts';
 import { Slab } from '../../../engine/queueing/slab.ts';
 import { RateLimits } from './rate-limits.ts';
@@ -37,11 +44,11 @@ const CAUGHT_UP = 0.9;
 
 export abstract class Station extends Component {
   abstract override state: ReturnType<typeof stationState>;
-  protected readonly pools: readonly Pool<Job>[];
+  protected readonly pools: readonly Pool<AcceptedCall>[];
   protected readonly hardware: Hardware;
-  private readonly working = new Slab<Progress>();
+  private readonly working = new Slab<RouteProgress>();
   /** The replies to fan-outs, which wait for their slowest call. */
-  private readonly straggling = new Slab<readonly [to: NodeId, reply: Reply]>();
+  private readonly straggling = new Slab<readonly [to: NodeId, reply: CallReply]>();
   private readonly limits: RateLimits;
   private readonly spread: Spread;
   /** How many real calls one call stands for, by caller. */
@@ -59,7 +66,7 @@ export abstract class Station extends Component {
   constructor(site: Site, servers: readonly number[], partitions: number) {
     super(site);
     const { time, writeTime, workers, variation } = this.settings;
-    const begin = (job: Job): boolean => this.begin(job);
+    const begin = (job: AcceptedCall): boolean => this.begin(job);
     this.pools = servers.map(
       (count, index) => new Pool(site, index, count && count * workers, Math.max(time, writeTime), begin),
     );
@@ -70,12 +77,12 @@ export abstract class Station extends Component {
     this.showsWrites = showsWrites(site.plan)[site.part.node]!;
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     const { pools, hardware, limits, working, straggling } = this;
     return { ...super.parts, pools, hardware, limits, working, straggling };
   }
 
-  override get requests(): readonly Request[] {
+  override get requests(): readonly UserRequest[] {
     const working = this.working.items.map(({ job }) => job);
     const jobs = [...working, ...this.pools.flatMap(({ waiting }) => waiting.items)];
     return [...super.requests, ...jobs.map(({ call }) => call.request)];
@@ -89,11 +96,11 @@ export abstract class Station extends Component {
   }
 
   /** Decides which server and which pool get a call. */
-  protected abstract assign(from: NodeId, call: Call): Job;
+  protected abstract assign(from: NodeId, call: CallMessage): AcceptedCall;
   /** Whether the job went to a server that is gone. Its caller never hears of it again. */
-  protected abstract isLost(job: Job): boolean;
+  protected abstract isLost(job: AcceptedCall): boolean;
   /** Whether the job's server was lost after it had taken the job. It comes back without its memory. */
-  protected isForgotten({ server, arrivedAt }: Job): boolean {
+  protected isForgotten({ server, arrivedAt }: AcceptedCall): boolean {
     const { lostAt } = this.state;
     return lostAt.size > 0 && arrivedAt < (lostAt.get(server) ?? -Infinity);
   }
@@ -109,19 +116,19 @@ export abstract class Station extends Component {
   }
 
   /** Continues a job once its service time has passed. */
-  protected abstract serve(progress: Progress): void;
+  protected abstract serve(progress: RouteProgress): void;
 
-  protected meanTime(_job: Job): Micros {
+  protected meanTime(_job: AcceptedCall): Micros {
     return this.settings.time;
   }
 
   /** The part of a job's service time that needs a core. */
-  protected cpuTime(_job: Job): Micros {
+  protected cpuTime(_job: AcceptedCall): Micros {
     return this.settings.cpuTime;
   }
 
   /** How long a job that has its worker waits for what else it needs. */
-  protected stall(job: Job, now: Micros): Micros {
+  protected stall(job: AcceptedCall, now: Micros): Micros {
     const { request } = job.call;
     const calls = this.weightOf(request) * this.site.scale;
     const forCore = this.hardware.compute(job.pool, now, this.cpuTime(job) * this.state.slowdown, calls);
@@ -151,21 +158,21 @@ export abstract class Station extends Component {
     return this.settings.queueLimit;
   }
 
-  protected mayShed({ kind }: Request): boolean {
+  protected mayShed({ kind }: UserRequest): boolean {
     return !this.site.part.box.neverSheds?.includes(kind);
   }
 
   /** What decides a request's server or partition. Requests are made at random, so their times pick a part of a split key. */
-  protected partitionKeyOf({ key, at }: Request): number {
+  protected partitionKeyOf({ key, at }: UserRequest): number {
     return key === 0 ? at % this.settings.keySplit : key;
   }
 
   /** A fan-out or a herd is one simulated call that does the work of many. */
-  protected weightOf({ kind, herd = 1 }: Request): number {
+  protected weightOf({ kind, herd = 1 }: UserRequest): number {
     return this.site.part.inflow[kind]!.weight * herd;
   }
 
-  protected onCall(from: NodeId, call: Call): void {
+  protected onCall(from: NodeId, call: CallMessage): void {
     const { state } = this;
     const job = this.assign(from, call);
     const pool = this.pools[job.pool]!;
@@ -182,28 +189,28 @@ export abstract class Station extends Component {
   }
 
   /** Whether the user who sent the job has a connection to this box. */
-  protected isConnected(_job: Job): boolean {
+  protected isConnected(_job: AcceptedCall): boolean {
     return true;
   }
 
   /** The job ends without an answer. */
-  protected onLost(_job: Job): void {}
+  protected onLost(_job: AcceptedCall): void {}
 
-  protected override onResult(progress: Progress, outcome: ReplyStatus, version: number): void {
+  protected override onResult(progress: RouteProgress, outcome: ReplyStatus, version: number): void {
     if (this.isLost(progress.job)) this.drop(progress);
     else super.onResult(progress, outcome, version);
   }
 
-  protected finish(progress: Progress, outcome: ReplyStatus): void {
+  protected finish(progress: RouteProgress, outcome: ReplyStatus): void {
     this.reply(progress.job, outcome, progress.version);
     this.release(progress);
   }
 
-  protected obey(command: Command): void {
+  protected obey(command: DesignCommand): void {
     if (command.verb === 'slow') this.state.slowdown = command.factor;
   }
 
-  protected read(): Reading {
+  protected read(): ComponentReading {
     const { state, pools } = this;
     const { scale } = this.site;
     const busy = Math.min(1, this.readBusy());
@@ -218,24 +225,29 @@ export abstract class Station extends Component {
     return reading;
   }
 
-  protected reply({ call, from, straggle = 0 }: Job, outcome: ReplyStatus, found: number, servers?: number): void {
+  protected reply(
+    { call, from, straggle = 0 }: AcceptedCall,
+    outcome: ReplyStatus,
+    found: number,
+    servers?: number,
+  ): void {
     const { id, request, deadline, purpose } = call;
     const version = this.showsWrites || purpose === 'lookup' ? found : NO_DATA;
     if (deadline === null) return;
-    const plain: Reply = { type: 'reply', id, request, outcome, version };
+    const plain: CallReply = { type: 'reply', id, request, outcome, version };
     const reply = servers === undefined ? plain : { ...plain, servers };
     if (straggle <= 0) return this.context.send(from, reply);
     this.site.context.setAlarm('slowest', this.state.started++, straggle, this.straggling.add([from, reply]));
   }
 
-  protected refuse(job: Job, reason: Refusal): void {
+  protected refuse(job: AcceptedCall, reason: RefusalReason): void {
     this.state.refused += this.weightOf(job.call.request);
     this.context.note({ note: 'refused', request: job.call.request, reason });
     this.reply(job, 'no', NO_DATA);
   }
 
   /** Charges the card if this is the place for it. Only an idempotency key tells a repeated call from a new one. */
-  protected charge({ request, hasIdempotencyKey, isLast }: Call): void {
+  protected charge({ request, hasIdempotencyKey, isLast }: CallMessage): void {
     if (isLast || !this.site.part.charges[request.kind]) return;
     const { store } = this.context;
     if (hasIdempotencyKey) {
@@ -247,7 +259,7 @@ export abstract class Station extends Component {
     this.context.note({ note: 'charged', request });
   }
 
-  private begin(job: Job): boolean {
+  private begin(job: AcceptedCall): boolean {
     const { state, context, settings } = this;
     const now = context.now();
     if (this.isLost(job)) {
@@ -273,7 +285,7 @@ export abstract class Station extends Component {
     return true;
   }
 
-  private endWork(progress: Progress): void {
+  private endWork(progress: RouteProgress): void {
     const { job, step, version, isHit } = progress;
     if (this.isLost(job)) return this.drop(progress);
     if (this.keepsWorker) return this.serve(progress);
@@ -281,13 +293,13 @@ export abstract class Station extends Component {
     this.serve({ job, workerSince: null, step, version, isHit });
   }
 
-  private drop(progress: Progress): void {
+  private drop(progress: RouteProgress): void {
     this.onLost(progress.job);
     this.release(progress);
   }
 
   /** The other calls that a job stands for need a worker too, but the backlog ahead of them is counted only once. */
-  private release({ job, workerSince }: Progress): void {
+  private release({ job, workerSince }: RouteProgress): void {
     if (workerSince === null) return;
     const { request } = job.call;
     const each = request.herd ? this.settings.time : this.context.now() - workerSince;

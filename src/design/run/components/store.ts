@@ -3,12 +3,12 @@
  * failover promotes a replica, and loses the writes that it didn't have yet.
  */
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { Parts } from '../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../engine/sim/stateful.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
-import type { Command } from '../commands.ts';
+import type { DesignCommand } from '../commands.ts';
 import { KINDS, NETWORK } from '../kinds.ts';
-import type { Call, Request } from '../messages.ts';
-import type { Job, Progress } from './job.ts';
+import type { CallMessage, UserRequest } from '../messages.ts';
+import type { AcceptedCall, RouteProgress } from './job.ts';
 import { FifoQueue } from '../../../engine/queueing/fifo-queue.ts';
 import { FluidQueue } from '../../../engine/queueing/fluid-queue.ts';
 import { otherKeysOf } from '../plan.ts';
@@ -16,7 +16,7 @@ import type { Site } from './site.ts';
 import { Station, stationState } from './station.ts';
 
 interface Write {
-  readonly request: Request;
+  readonly request: UserRequest;
   readonly replicatedAt: Micros;
 }
 
@@ -30,7 +30,7 @@ export class Store extends Station {
     primary: new Map<number, number>(),
     replica: new Map<number, number>(),
     /** The partitions that have no primary, each with the writes that it hadn't sent to its replicas. */
-    headless: new Map<number, readonly Request[]>(),
+    headless: new Map<number, readonly UserRequest[]>(),
     /** How many replicas of each partition were promoted, and so are missing. */
     promoted: new Map<number, number>(),
   };
@@ -45,7 +45,7 @@ export class Store extends Station {
     super(site, Array.from({ length: servers }, () => [1, replicas]).flat(), servers);
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { ...super.parts, unreplicated: this.unreplicated, locks: this.locks };
   }
 
@@ -68,28 +68,28 @@ export class Store extends Station {
     return this.state.headless.size < this.settings.servers;
   }
 
-  protected assign(from: NodeId, call: Call): Job {
+  protected assign(from: NodeId, call: CallMessage): AcceptedCall {
     const server = this.partitionFor(call.request, this.fanOuts[from]!);
     const readsReplica = this.settings.replicaReads && !this.writes(call.request) && this.replicasOf(server) > 0;
     return { call, from, arrivedAt: this.context.now(), server, pool: 2 * server + (readsReplica ? 1 : 0) };
   }
 
-  protected isLost(job: Job): boolean {
+  protected isLost(job: AcceptedCall): boolean {
     return isPrimary(job) && (this.state.headless.has(job.server) || this.isForgotten(job));
   }
 
-  protected override meanTime({ call, server }: Job): Micros {
+  protected override meanTime({ call, server }: AcceptedCall): Micros {
     const { time, writeTime, synchronous } = this.settings;
     if (!this.writes(call.request)) return time;
     return writeTime + (synchronous && this.replicasOf(server) > 0 ? 2 * NETWORK.zones.value : 0);
   }
 
-  protected override cpuTime({ call }: Job): Micros {
+  protected override cpuTime({ call }: AcceptedCall): Micros {
     return this.writes(call.request) ? this.settings.writeCpuTime : this.settings.cpuTime;
   }
 
   /** A write keeps its connection while it waits for its row, so one hot row can starve all other queries. */
-  protected override stall(job: Job, now: Micros): Micros {
+  protected override stall(job: AcceptedCall, now: Micros): Micros {
     const { request } = job.call;
     const stalled = super.stall(job, now);
     const time = this.settings.lockTime * this.state.slowdown;
@@ -107,7 +107,7 @@ export class Store extends Station {
     return Math.max(super.readBusy(), ...this.locks.map((lock) => lock.readBusy(this.context.now())));
   }
 
-  protected serve(progress: Progress): void {
+  protected serve(progress: RouteProgress): void {
     const { state, context, settings } = this;
     const { call } = progress.job;
     const { request } = call;
@@ -124,7 +124,7 @@ export class Store extends Station {
     this.proceed(progress);
   }
 
-  protected override obey(command: Command): void {
+  protected override obey(command: DesignCommand): void {
     const { state, settings } = this;
     super.obey(command);
     if (command.verb === 'fail over') this.losePrimaries(1);
@@ -141,7 +141,7 @@ export class Store extends Station {
   }
 
   /** A read that fans out asks several partitions, and is only as good as the worst. One of them stands for all. */
-  private partitionFor(request: Request, fanOut: number): number {
+  private partitionFor(request: UserRequest, fanOut: number): number {
     const { servers, replicaReads } = this.settings;
     if (fanOut === 1 || this.writes(request)) return this.partitionOf(request);
     const first = this.context.random.integer(servers);
@@ -151,7 +151,7 @@ export class Store extends Station {
   }
 
   /** Requests are made at random, so their times spread them evenly. */
-  partitionOf(request: Request): number {
+  partitionOf(request: UserRequest): number {
     return (
       (KINDS[this.site.part.box.kind].ignoresKeys ? request.at : this.partitionKeyOf(request)) % this.settings.servers
     );
@@ -175,7 +175,7 @@ export class Store extends Station {
     while (unreplicated.first && unreplicated.first.replicatedAt <= now) this.apply(unreplicated.shift()!.request);
   }
 
-  private apply({ key, at }: Request): void {
+  private apply({ key, at }: UserRequest): void {
     const { replica } = this.state;
     replica.set(key, Math.max(at, replica.get(key) ?? 0));
   }
@@ -210,6 +210,6 @@ export class Store extends Station {
   }
 }
 
-function isPrimary({ pool }: Job): boolean {
+function isPrimary({ pool }: AcceptedCall): boolean {
   return pool % 2 === 0;
 }

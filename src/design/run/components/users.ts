@@ -1,15 +1,15 @@
 /** People who make requests at random, however slow the answers are: an open loop. */
 import { drawLatency } from '../../../engine/sim/latency.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import { Stateful, type Parts } from '../../../engine/sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../../../engine/sim/stateful.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import type { Command } from '../commands.ts';
+import type { DesignCommand } from '../commands.ts';
 import { bucketOf } from '../histogram.ts';
 import type { Endings } from '../measurements.ts';
-import { NO_DATA, type Call, type ReplyStatus, type Request } from '../messages.ts';
+import { NO_DATA, type CallMessage, type ReplyStatus, type UserRequest } from '../messages.ts';
 import { findReachableStores } from '../plan.ts';
-import { Component, type Reading } from './component.ts';
-import type { Progress } from './job.ts';
+import { Component, type ComponentReading } from './component.ts';
+import type { RouteProgress } from './job.ts';
 import type { Site } from './site.ts';
 
 export class Users extends Component {
@@ -18,9 +18,9 @@ export class Users extends Component {
     made: 0,
     arrivals: 0,
     /** The last accepted write. Its author makes the next read that could show it. */
-    written: null as Request | null,
+    written: null as UserRequest | null,
     /** The write that its author's read should see, by the id of the read. */
-    expected: new Map<number, Request>(),
+    expected: new Map<number, UserRequest>(),
   };
   private readonly tallies: readonly Tally[];
   /** Whether a read and a write have a store in common, by kind of read and then by kind of write. */
@@ -36,7 +36,7 @@ export class Users extends Component {
     this.crowds = plan.parts.filter(({ behavior }) => behavior === 'users').map(({ node }) => node);
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { ...super.parts, tallies: this.tallies };
   }
 
@@ -54,11 +54,11 @@ export class Users extends Component {
   }
 
   /** Handles a call to the users, which is a notification. */
-  protected onCall(from: NodeId, { id, request, deadline }: Call): void {
+  protected onCall(from: NodeId, { id, request, deadline }: CallMessage): void {
     if (deadline !== null) this.context.send(from, { type: 'reply', id, request, outcome: 'yes', version: NO_DATA });
   }
 
-  protected finish({ job, version }: Progress, outcome: ReplyStatus): void {
+  protected finish({ job, version }: RouteProgress, outcome: ReplyStatus): void {
     const { state, context } = this;
     const { request } = job.call;
     this.tallies[request.kind]!.count(outcome, Math.max(0, context.now() - request.at));
@@ -73,12 +73,12 @@ export class Users extends Component {
     }
   }
 
-  protected obey(command: Command): void {
+  protected obey(command: DesignCommand): void {
     if (command.verb === 'load') this.state.factor = command.factor;
     this.awaitArrival();
   }
 
-  protected read(): Reading {
+  protected read(): ComponentReading {
     const { scale } = this.site;
     const arrivals = this.state.arrivals * scale;
     this.state.arrivals = 0;
@@ -103,7 +103,7 @@ export class Users extends Component {
       state.written = null;
     }
     const request = { id, kind, key: looksAtOwnWrite ? written.key : this.drawKey(), at: context.now() };
-    const call: Call = {
+    const call: CallMessage = {
       type: 'call',
       id,
       request,

@@ -1,5 +1,5 @@
 /** Arrows that follow directly from a history of registers. */
-import { readsOf, writesOf, type Registers, type Sources } from './registers.ts';
+import { readsOf, writesOf, type Registers, type ReadSources } from './registers.ts';
 import type { RelationEdge } from './relation.ts';
 
 /** Links each event to the next one. */
@@ -8,7 +8,7 @@ export function chain(events: readonly number[]): RelationEdge[] {
 }
 
 /** The arrows from each write to the reads that returned its value. */
-export function readsFrom(reads: readonly number[], sources: Sources): RelationEdge[] {
+export function readsFrom(reads: readonly number[], sources: ReadSources): RelationEdge[] {
   return reads.flatMap((to) => (sources[to]! >= 0 ? [{ from: sources[to]!, to, kind: 'reads-from' as const }] : []));
 }
 

@@ -11,18 +11,18 @@
  * CCv and CM are both stronger than CC, and neither implies the other. If a value was written to a key more than once,
  * a variant holds if it holds for some way to match reads with writes.
  */
-import type { Budget } from '../linearizability/check.ts';
+import type { LinearizabilityBudget } from '../linearizability/check.ts';
 import { chain, readsFrom } from './arrows.ts';
 import { GENEROUS, runWithinBudget, type Meter } from './meter.ts';
 import { holdOrders, buildViewOrder, buildWholeOrder } from './orders.ts';
 import { Pasts } from './pasts.ts';
 import { buildConflict, reasonOf, findPath } from './reasons.ts';
 import { nameOfRegister, type RegisterHistory } from './register-history.ts';
-import { INITIAL, OPEN, readsOf, indexRegisters, type Registers, type Sources } from './registers.ts';
+import { INITIAL, OPEN, readsOf, indexRegisters, type Registers, type ReadSources } from './registers.ts';
 import { Relation, type RelationEdge } from './relation.ts';
 import { decideSources, type Judge, type SourcesJudgment } from './sources.ts';
 import { findThinAirRead } from './thin-air.ts';
-import type { Consistency, Reason } from './verdict.ts';
+import type { Consistency, ViolationReason } from './verdict.ts';
 import { findCycle, drawAll, drawOnce, initialConflict } from './versions.ts';
 
 export type CausalVariant = 'CC' | 'CCv' | 'CM';
@@ -31,7 +31,11 @@ export type CausalVariant = 'CC' | 'CCv' | 'CM';
  * Checks a history of registers for a variant of causal consistency.
  * @throws UserError for an invalid history
  */
-export function checkCausal(history: RegisterHistory, variant: CausalVariant, budget: Budget = GENEROUS): Consistency {
+export function checkCausal(
+  history: RegisterHistory,
+  variant: CausalVariant,
+  budget: LinearizabilityBudget = GENEROUS,
+): Consistency {
   const registers = indexRegisters(history);
   const thinAir = findThinAirRead(history, registers);
   if (thinAir) return { kind: 'violated', reason: thinAir };
@@ -77,7 +81,7 @@ class CausalQuestion {
   };
 
   /** Patterns that violate all three variants. */
-  private weakPattern(causal: Relation, sources: Sources, meter: Meter): Reason | undefined {
+  private weakPattern(causal: Relation, sources: ReadSources, meter: Meter): ViolationReason | undefined {
     const { registers, pasts } = this;
     const order = causal.order();
     if (!order)
@@ -120,7 +124,7 @@ class CausalQuestion {
    * The arbitration order must contain causal order. Also, of all writes of a key that a read sees, the one it returns
    * must come last.
    */
-  private judgeConvergence(causal: Relation, sources: Sources, meter: Meter): SourcesJudgment {
+  private judgeConvergence(causal: Relation, sources: ReadSources, meter: Meter): SourcesJudgment {
     const contradiction = drawOnce({ reads: this.reads, sources }, causal, this.pasts, this.applied, meter);
     if (!contradiction) return { orders: new Map([['', buildWholeOrder(this.registers, causal, sources)]]) };
     return {
@@ -133,7 +137,7 @@ class CausalQuestion {
     };
   }
 
-  private judgeMemory(causal: Relation, sources: Sources, meter: Meter): SourcesJudgment {
+  private judgeMemory(causal: Relation, sources: ReadSources, meter: Meter): SourcesJudgment {
     const { registers, pasts, applied } = this;
     const orders = new Map<string, readonly number[]>();
     for (const session of registers.sessions) {

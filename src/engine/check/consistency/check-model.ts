@@ -1,15 +1,24 @@
 import type { History } from '../history.ts';
-import { checkLinearizability, type Budget } from '../linearizability/check.ts';
+import { checkLinearizability, type LinearizabilityBudget } from '../linearizability/check.ts';
 import { checkCausal } from './causal.ts';
 import { checkPram } from './pram.ts';
-import { registersByKey, type RegisterHistory, type RegisterOperation, type Value } from './register-history.ts';
+import {
+  registersByKey,
+  type RegisterHistory,
+  type RegisterOperation,
+  type RegisterValue,
+} from './register-history.ts';
 import { checkSequentialRegisters } from './sequential-registers.ts';
 import { checkSession, type SessionGuarantee } from './sessions.ts';
 import type { Consistency } from './verdict.ts';
 
 export type ConsistencyModel = 'linearizable' | 'sequential' | 'CCv' | 'CM' | 'CC' | 'PRAM' | SessionGuarantee;
 
-export function checkModel(history: RegisterHistory, model: ConsistencyModel, budget: Budget): Consistency {
+export function checkModel(
+  history: RegisterHistory,
+  model: ConsistencyModel,
+  budget: LinearizabilityBudget,
+): Consistency {
   switch (model) {
     case 'linearizable':
       return judgeLinearizability(history, budget);
@@ -27,8 +36,8 @@ export function checkModel(history: RegisterHistory, model: ConsistencyModel, bu
 }
 
 /** Converts the linearizability checker's verdict to the form that the other models use. */
-function judgeLinearizability(history: RegisterHistory, budget: Budget): Consistency {
-  const verdict = checkLinearizability(registersByKey, history as History<RegisterOperation, Value>, budget);
+function judgeLinearizability(history: RegisterHistory, budget: LinearizabilityBudget): Consistency {
+  const verdict = checkLinearizability(registersByKey, history as History<RegisterOperation, RegisterValue>, budget);
   switch (verdict.kind) {
     case 'linearizable':
       return { kind: 'holds', orders: verdict.orders };

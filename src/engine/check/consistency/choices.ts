@@ -6,7 +6,7 @@
 /** Values of different variables that can't occur together. */
 export type Nogood = readonly (readonly [variable: number, value: number])[];
 
-export class Choices {
+export class SourceChoices {
   private readonly sizes: readonly number[];
   private readonly spend: (moves: number) => void;
   /** The last choice for each variable, which is tried first next time. */

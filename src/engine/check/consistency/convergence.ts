@@ -8,11 +8,11 @@ import { listed } from '../../../shared/util/text.ts';
 import { validateHistory } from '../history.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { RegisterHistory, Value } from './register-history.ts';
+import type { RegisterHistory, RegisterValue } from './register-history.ts';
 
 export type Convergence =
   /** `values` has the final value of each key that was read. */
-  | { readonly kind: 'holds'; readonly values: ReadonlyMap<string, Value> }
+  | { readonly kind: 'holds'; readonly values: ReadonlyMap<string, RegisterValue> }
   | { readonly kind: 'violated'; readonly disagreements: readonly Disagreement[] }
   /** No key was read after the system settled. */
   | { readonly kind: 'undecided' };
@@ -27,7 +27,7 @@ interface Disagreement {
 
 interface LastRead {
   readonly process: number;
-  readonly value: Value;
+  readonly value: RegisterValue;
   readonly operation: number;
 }
 

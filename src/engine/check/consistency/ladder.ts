@@ -1,13 +1,13 @@
 /** Places a history of registers on the ladder of consistency models that textbooks teach, from the strongest down. */
 import type { History } from '../history.ts';
-import type { Budget } from '../linearizability/check.ts';
+import type { LinearizabilityBudget } from '../linearizability/check.ts';
 import { checkConvergence } from './convergence.ts';
 import { checkModel } from './check-model.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import type { RegisterHistory } from './register-history.ts';
 import { SESSION_GUARANTEES } from './sessions.ts';
 import { findStaleReads } from './stale-reads.ts';
-import type { Consistency, Edge, Orders } from './verdict.ts';
+import type { Consistency, OrderEdge, Orders } from './verdict.ts';
 
 /**
  * Each model implies those after it. `CM` is causal memory, the variant of causal consistency that implies the session
@@ -21,7 +21,7 @@ export type Rung = (typeof LADDER)[number];
  * The verdict of each consistency model on a history.
  * @param budget for the check of each model
  */
-export function checkLadder(history: RegisterHistory, budget: Budget): ReadonlyMap<Rung, Consistency> {
+export function checkLadder(history: RegisterHistory, budget: LinearizabilityBudget): ReadonlyMap<Rung, Consistency> {
   const verdicts = new Map<Rung, Consistency>();
   for (const model of CHAIN) {
     const verdict =
@@ -37,7 +37,7 @@ export function checkLadder(history: RegisterHistory, budget: Budget): ReadonlyM
   return verdicts.set('eventual', judgeConvergence(history));
 }
 
-function judgeLinearizability(history: RegisterHistory, budget: Budget): Consistency {
+function judgeLinearizability(history: RegisterHistory, budget: LinearizabilityBudget): Consistency {
   const verdict = checkModel(history, 'linearizable', budget);
   if (verdict.kind === 'holds') return { kind: 'holds', orders: new Map([['', mergeOrders(history, verdict.orders)]]) };
   if (verdict.kind === 'undecided') return verdict;
@@ -47,7 +47,7 @@ function judgeLinearizability(history: RegisterHistory, budget: Budget): Consist
     .sort((one, other) => history[one.read]!.returned - history[other.read]!.returned);
   if (!stale) return verdict;
   const { read, missed, operations } = stale;
-  const edges: readonly Edge[] = missed === undefined ? [] : [{ from: read, to: missed, kind: 'read-before' }];
+  const edges: readonly OrderEdge[] = missed === undefined ? [] : [{ from: read, to: missed, kind: 'read-before' }];
   return {
     kind: 'violated',
     reason: {

@@ -1,7 +1,7 @@
-import type { Budget } from '../linearizability/check.ts';
+import type { LinearizabilityBudget } from '../linearizability/check.ts';
 import type { Consistency } from './verdict.ts';
 
-export const GENEROUS: Budget = { moves: 50_000_000, bytes: 1_000_000_000 };
+export const GENEROUS: LinearizabilityBudget = { moves: 50_000_000, bytes: 1_000_000_000 };
 
 class BudgetSpent extends Error {}
 
@@ -9,9 +9,9 @@ export class Meter {
   /** Configurations explored, or choices of sources tried. */
   states = 0;
   private left: number;
-  private readonly budget: Budget;
+  private readonly budget: LinearizabilityBudget;
 
-  constructor(budget: Budget) {
+  constructor(budget: LinearizabilityBudget) {
     this.budget = budget;
     this.left = budget.moves;
   }
@@ -59,7 +59,7 @@ export class Meter {
 }
 
 /** Runs a check; the verdict is undecided if it exceeds the budget. */
-export function runWithinBudget(budget: Budget, check: (meter: Meter) => Consistency): Consistency {
+export function runWithinBudget(budget: LinearizabilityBudget, check: (meter: Meter) => Consistency): Consistency {
   const meter = new Meter(budget);
   try {
     return check(meter);

@@ -12,7 +12,7 @@ import type { Meter } from './meter.ts';
 import { SeenVectors } from './vectors.ts';
 
 /** An object made of independent parts, whose states are numbers. */
-export interface Parts {
+export interface PartitionedObject {
   /** The initial state of each part. */
   readonly initial: readonly number[];
   /** Whether the memory for states is used up, so the search can't continue. */
@@ -32,7 +32,7 @@ export interface Guide {
   putBack(operation: number): void;
 }
 
-export interface Plan {
+export interface OrderPlan {
   /** The operations of each process, in program order. */
   readonly sessions: readonly (readonly number[])[];
   /** Whether an operation must appear in the order; the others are optional. */
@@ -56,8 +56,8 @@ interface Branch {
 }
 
 export class OrderSearch {
-  private readonly parts: Parts;
-  private readonly plan: Plan;
+  private readonly parts: PartitionedObject;
+  private readonly plan: OrderPlan;
   private readonly meter: Meter;
   private readonly seen: SeenVectors;
   /** The position of each process, followed by the state of each part. */
@@ -71,7 +71,7 @@ export class OrderSearch {
   private readonly statesBefore: number[] = [];
 
   /** @param allowance memory for the explored configurations */
-  constructor(parts: Parts, plan: Plan, allowance: Allowance, meter: Meter) {
+  constructor(parts: PartitionedObject, plan: OrderPlan, allowance: Allowance, meter: Meter) {
     this.parts = parts;
     this.plan = plan;
     this.meter = meter;

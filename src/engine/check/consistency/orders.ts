@@ -2,7 +2,7 @@
 import { groupBy } from '../../../shared/util/group-by.ts';
 import type { Meter } from './meter.ts';
 import type { Pasts } from './pasts.ts';
-import { INITIAL, type Registers, type Sources } from './registers.ts';
+import { INITIAL, type Registers, type ReadSources } from './registers.ts';
 import type { Relation } from './relation.ts';
 
 const BYTES_OF_AN_ITEM = 8;
@@ -14,7 +14,7 @@ export function holdOrders({ events, sessions }: Registers, meter: Meter): void 
 }
 
 /** All events in an order that the relation allows, without unread writes of unknown outcome. */
-export function buildWholeOrder(registers: Registers, relation: Relation, sources: Sources): number[] {
+export function buildWholeOrder(registers: Registers, relation: Relation, sources: ReadSources): number[] {
   const happened = happenedBy(registers, sources);
   return idsOf(registers, [...(relation.order() ?? [])].filter(happened));
 }
@@ -23,7 +23,7 @@ export function buildWholeOrder(registers: Registers, relation: Relation, source
 export function buildVersionOrder(
   registers: Registers,
   relation: Relation,
-  sources: Sources,
+  sources: ReadSources,
   reads: readonly number[],
 ): number[] {
   const readBy = groupBy(reads, (read) => sources[read]!);
@@ -44,7 +44,7 @@ export function buildViewOrder(
   registers: Registers,
   relation: Relation,
   pasts: Pasts,
-  sources: Sources,
+  sources: ReadSources,
   reads: readonly number[],
 ): number[] {
   const happened = happenedBy(registers, sources);
@@ -60,7 +60,7 @@ export function buildViewOrder(
 }
 
 /** Whether a write took effect: its outcome is known, or a read returned its value. */
-function happenedBy({ events }: Registers, sources: Sources): (event: number) => boolean {
+function happenedBy({ events }: Registers, sources: ReadSources): (event: number) => boolean {
   const read = new Set(sources);
   for (const { candidates } of events) if (candidates.length === 1) read.add(candidates[0]!);
   return (event) => events[event]!.isKnown || read.has(event);

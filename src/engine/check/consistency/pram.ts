@@ -8,7 +8,7 @@
  * The reads of other processes don't matter. If values were written more than once, each process may match reads with
  * writes in its own way.
  */
-import type { Budget } from '../linearizability/check.ts';
+import type { LinearizabilityBudget } from '../linearizability/check.ts';
 import { chain, readsFrom } from './arrows.ts';
 import { GENEROUS, runWithinBudget } from './meter.ts';
 import { holdOrders, buildViewOrder } from './orders.ts';
@@ -26,7 +26,7 @@ import { drawAll } from './versions.ts';
  * Checks a history of registers for PRAM consistency.
  * @throws UserError for an invalid history
  */
-export function checkPram(history: RegisterHistory, budget: Budget = GENEROUS): Consistency {
+export function checkPram(history: RegisterHistory, budget: LinearizabilityBudget = GENEROUS): Consistency {
   const registers = indexRegisters(history);
   const thinAir = findThinAirRead(history, registers);
   if (thinAir) return { kind: 'violated', reason: thinAir };

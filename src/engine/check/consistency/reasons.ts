@@ -4,10 +4,10 @@
  */
 import type { Registers } from './registers.ts';
 import type { RelationEdge, Relation } from './relation.ts';
-import type { Edge, Reason } from './verdict.ts';
+import type { OrderEdge, ViolationReason } from './verdict.ts';
 
 /** A cycle, and the arrows that its derived arrows follow from. */
-export interface Conflict {
+export interface OrderConflict {
   readonly cycle: readonly RelationEdge[];
   readonly support: readonly RelationEdge[];
 }
@@ -16,7 +16,7 @@ export interface Conflict {
  * A shortened cycle, with the arrows that support it.
  * @param cycle arrows that are in the relation or follow from it
  */
-export function buildConflict(relation: Relation, cycle: readonly RelationEdge[]): Conflict {
+export function buildConflict(relation: Relation, cycle: readonly RelationEdge[]): OrderConflict {
   const short = mergeSessionEdges(rotateCycle(cycle));
   const found = new Map(short.map((arrow) => [nameOf(arrow), arrow]));
   const queue = [...short];
@@ -71,11 +71,11 @@ export function reasonOf(
   registers: Registers,
   pattern: string,
   message: string,
-  { cycle, support }: Conflict,
+  { cycle, support }: OrderConflict,
   process?: number,
-): Reason {
+): ViolationReason {
   const id = (event: number) => registers.events[event]!.id;
-  const edgeOf = ({ from, to, kind, via }: RelationEdge): Edge => ({
+  const edgeOf = ({ from, to, kind, via }: RelationEdge): OrderEdge => ({
     from: id(from),
     to: id(to),
     kind,

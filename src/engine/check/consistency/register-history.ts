@@ -5,7 +5,7 @@ import type { CasInput, Content, KeyValueInput, RegisterInput } from '../lineari
 import type { Model } from '../linearizability/model.ts';
 import type { Keyed } from '../linearizability/models.ts';
 
-export type Value = Content;
+export type RegisterValue = Content;
 
 export interface RegisterRead {
   readonly op: 'read';
@@ -15,7 +15,7 @@ export interface RegisterRead {
 interface RegisterWrite {
   readonly op: 'write';
   readonly key: string;
-  readonly value: Value;
+  readonly value: RegisterValue;
 }
 
 export type RegisterOperation = RegisterRead | RegisterWrite;
@@ -24,10 +24,10 @@ export type RegisterOperation = RegisterRead | RegisterWrite;
  * A history of reads and writes. A read's output is the value it returned, or null if nothing was written yet. A
  * write's output is ignored.
  */
-export type RegisterHistory = History<RegisterOperation, Value>;
+export type RegisterHistory = History<RegisterOperation, RegisterValue>;
 
 /** Registers by key as a model for the linearizability checker. */
-export const registersByKey: Model<Value, RegisterOperation, Value> = {
+export const registersByKey: Model<RegisterValue, RegisterOperation, RegisterValue> = {
   name: 'registers by key',
   initial: null,
   apply: (state, input, output) =>
@@ -54,11 +54,11 @@ export function nameOfRegister(key: string): string {
  * @param initial what reads return before the first write: the empty text for a key-value store, null for a register
  * @throws UserError that names an operation which is neither a read nor a write
  */
-export function toRegisterHistory(history: History<ForeignInput, unknown>, initial?: Value): RegisterHistory {
-  return history.map((operation, id): Operation<RegisterOperation, Value> => {
+export function toRegisterHistory(history: History<ForeignInput, unknown>, initial?: RegisterValue): RegisterHistory {
+  return history.map((operation, id): Operation<RegisterOperation, RegisterValue> => {
     const { key, input } = 'input' in operation.input ? operation.input : { key: '', input: operation.input };
     // Null stands only for what reads return before the first write.
-    const valueOf = (value: Value, before: Value) =>
+    const valueOf = (value: RegisterValue, before: RegisterValue) =>
       value === (initial === undefined ? before : initial) ? null : value;
     const { process, invoked, returned, output } = operation;
     const common = { process, invoked, returned };
@@ -67,7 +67,7 @@ export function toRegisterHistory(history: History<ForeignInput, unknown>, initi
         return {
           ...common,
           input: { op: 'read', key },
-          output: output === undefined ? undefined : valueOf(output as Value, null),
+          output: output === undefined ? undefined : valueOf(output as RegisterValue, null),
         };
       case 'write':
         return { ...common, input: { op: 'write', key, value: valueOf(input.value, null) }, output: undefined };
@@ -75,7 +75,7 @@ export function toRegisterHistory(history: History<ForeignInput, unknown>, initi
         return {
           ...common,
           input: { op: 'read', key: input.key },
-          output: output === undefined ? undefined : valueOf(output as Value, ''),
+          output: output === undefined ? undefined : valueOf(output as RegisterValue, ''),
         };
       case 'put':
         return {

@@ -4,7 +4,7 @@
  */
 import { validateHistory } from '../history.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
-import type { RegisterHistory, Value } from './register-history.ts';
+import type { RegisterHistory, RegisterValue } from './register-history.ts';
 
 /** A completed read, or a write. */
 interface Event {
@@ -31,7 +31,7 @@ export interface Registers {
 }
 
 /** The source of each event: the number of the write whose value it returned, or `INITIAL` or `OPEN`. */
-export type Sources = Int32Array;
+export type ReadSources = Int32Array;
 /** The source of a read that found the register unwritten. */
 export const INITIAL = -1;
 /** The source of a write, or of a read that isn't matched with a write yet. */
@@ -86,7 +86,7 @@ function saysSomething({ input, output, returned }: RegisterHistory[number]): bo
 }
 
 /** Identifies a value of a key. JSON keeps the number 1 and the text "1" apart. */
-function nameOf(key: string, value: Value): string {
+function nameOf(key: string, value: RegisterValue): string {
   return JSON.stringify([key, value]);
 }
 

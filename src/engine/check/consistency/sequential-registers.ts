@@ -3,7 +3,7 @@
  * order. They show most violations as a cycle, and guide the search through the rest (Gibbons and Korach 1997; Zennou,
  * Bouajjani, Enea and Erradi, "Gradual consistency checking", CAV 2019).
  */
-import type { Budget } from '../linearizability/check.ts';
+import type { LinearizabilityBudget } from '../linearizability/check.ts';
 import { chain, readsFrom } from './arrows.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { GENEROUS, runWithinBudget, type Meter } from './meter.ts';
@@ -11,13 +11,13 @@ import type { Guide } from './order-search.ts';
 import { Pasts } from './pasts.ts';
 import { reasonOf } from './reasons.ts';
 import { registersByKey, type RegisterHistory } from './register-history.ts';
-import { INITIAL, OPEN, readsOf, indexRegisters, writesOf, type Registers, type Sources } from './registers.ts';
+import { INITIAL, OPEN, readsOf, indexRegisters, writesOf, type Registers, type ReadSources } from './registers.ts';
 import { Relation } from './relation.ts';
 import { findOrder, searchSequential } from './sequential.ts';
 import { decideSources, type Judge } from './sources.ts';
 import { findThinAirRead } from './thin-air.ts';
 import type { Consistency } from './verdict.ts';
-import { drawAll, drawArrow, type Contradiction } from './versions.ts';
+import { drawAll, drawArrow, type VersionCycle } from './versions.ts';
 
 /** The share of all moves for matching reads with writes, and again for a search with the most likely matching. */
 const SHARE = 0.25;
@@ -26,7 +26,10 @@ const SHARE = 0.25;
  * Checks a history of registers for sequential consistency.
  * @throws UserError for an invalid history
  */
-export function checkSequentialRegisters(history: RegisterHistory, budget: Budget = GENEROUS): Consistency {
+export function checkSequentialRegisters(
+  history: RegisterHistory,
+  budget: LinearizabilityBudget = GENEROUS,
+): Consistency {
   const registers = indexRegisters(history);
   const thinAir = findThinAirRead(history, registers);
   if (thinAir) return { kind: 'violated', reason: thinAir };
@@ -36,7 +39,7 @@ export function checkSequentialRegisters(history: RegisterHistory, budget: Budge
       decideSources(registers, question.reads, question.judge, limited),
     );
     if (drawn?.kind === 'violated') return drawn;
-    const guideBy = (sources: Sources) => [
+    const guideBy = (sources: ReadSources) => [
       new RegisterGuide(registers, history.length, sources, question.relationOf(sources, meter)),
     ];
     const sure = sureSources(registers);
@@ -52,7 +55,7 @@ export function checkSequentialRegisters(history: RegisterHistory, budget: Budge
 }
 
 /** Matches the reads whose value was written only once. */
-function sureSources({ events }: Registers): Sources {
+function sureSources({ events }: Registers): ReadSources {
   return Int32Array.from(events, ({ candidates }) => (candidates.length === 1 ? candidates[0]! : OPEN));
 }
 
@@ -63,7 +66,7 @@ function sureSources({ events }: Registers): Sources {
 class TotalOrder {
   readonly reads: readonly number[];
   /** The most likely write for each read, as far as the arrows tell. */
-  likely: Sources | undefined;
+  likely: ReadSources | undefined;
   private readonly registers: Registers;
   private readonly pasts: Pasts;
 
@@ -90,20 +93,20 @@ class TotalOrder {
   };
 
   /** All arrows that follow from a matching of reads with writes. The matching must not lead to a cycle. */
-  relationOf(sources: Sources, meter: Meter): Relation {
+  relationOf(sources: ReadSources, meter: Meter): Relation {
     const relation = this.given(sources);
     this.draw(relation, sources, meter);
     return relation;
   }
 
-  private given(sources: Sources): Relation {
+  private given(sources: ReadSources): Relation {
     return new Relation(this.registers.events.length, [
       ...this.registers.sessions.flatMap(chain),
       ...readsFrom(this.reads, sources),
     ]);
   }
 
-  private draw(relation: Relation, sources: Sources, meter: Meter): Contradiction | undefined {
+  private draw(relation: Relation, sources: ReadSources, meter: Meter): VersionCycle | undefined {
     const reads = this.reads.filter((read) => sources[read] !== OPEN);
     const overwriters = new Overwriters(this.registers, reads, sources);
     for (;;) {
@@ -118,13 +121,13 @@ class TotalOrder {
  */
 class Overwriters {
   private readonly registers: Registers;
-  private readonly sources: Sources;
+  private readonly sources: ReadSources;
   private readonly reads: readonly number[];
   /** Per key, the writes of each process in program order. */
   private readonly writes = new Map<string, readonly number[][]>();
   private readonly drawn = new Set<number>();
 
-  constructor(registers: Registers, reads: readonly number[], sources: Sources) {
+  constructor(registers: Registers, reads: readonly number[], sources: ReadSources) {
     this.registers = registers;
     this.sources = sources;
     this.reads = lastReads(registers, reads, sources);
@@ -162,7 +165,7 @@ class Overwriters {
 }
 
 /** The last of one process's reads that returned the same write; the earlier ones precede it. */
-function lastReads({ events }: Registers, reads: readonly number[], sources: Sources): number[] {
+function lastReads({ events }: Registers, reads: readonly number[], sources: ReadSources): number[] {
   return [
     ...new Map(
       reads.map((read) => [JSON.stringify([events[read]!.process, events[read]!.key, sources[read]]), read]),
@@ -188,7 +191,7 @@ function findFirstWriteAfter(writes: readonly number[], source: number, pasts: P
  */
 class RegisterGuide implements Guide {
   private readonly registers: Registers;
-  private readonly sources: Sources;
+  private readonly sources: ReadSources;
   private readonly relation: Relation;
   /** The event of each operation, if it has one. */
   private readonly eventOf: Int32Array;
@@ -202,7 +205,7 @@ class RegisterGuide implements Guide {
   /** Whether any read may have returned a write. */
   private readonly isWanted: Uint8Array;
 
-  constructor(registers: Registers, operations: number, sources: Sources, relation: Relation) {
+  constructor(registers: Registers, operations: number, sources: ReadSources, relation: Relation) {
     const { events } = registers;
     this.registers = registers;
     this.sources = sources;

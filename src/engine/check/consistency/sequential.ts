@@ -6,15 +6,15 @@
  */
 import { validateHistory, type History } from '../history.ts';
 import { Allowance } from '../linearizability/allowance.ts';
-import type { Budget } from '../linearizability/check.ts';
+import type { LinearizabilityBudget } from '../linearizability/check.ts';
 import type { Model } from '../linearizability/model.ts';
 import { States } from '../linearizability/states.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { GENEROUS, runWithinBudget, type Meter } from './meter.ts';
 import { narrow } from './narrow.ts';
-import { OrderSearch, type Guide, type Parts } from './order-search.ts';
+import { OrderSearch, type Guide, type PartitionedObject } from './order-search.ts';
 import { inferGuide } from './precedences.ts';
-import type { Consistency, Edge, Reason } from './verdict.ts';
+import type { Consistency, OrderEdge, ViolationReason } from './verdict.ts';
 
 /** Moves charged per operation for setting up a search. */
 const MOVES_TO_BEGIN = 8;
@@ -26,7 +26,7 @@ const MOVES_TO_BEGIN = 8;
 export function checkSequential<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,
-  budget: Budget = GENEROUS,
+  budget: LinearizabilityBudget = GENEROUS,
 ): Consistency {
   validateHistory(history);
   return runWithinBudget(budget, (meter) => searchSequential(model, history, meter));
@@ -98,7 +98,7 @@ function buildParts<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,
   allowance: Allowance,
-): Parts {
+): PartitionedObject {
   const part = new Int32Array(history.length);
   const indexInPart = new Int32Array(history.length);
   const states = [...groupBy(history.keys(), (id) => model.partOf?.(history[id]!.input) ?? '').values()].map(
@@ -141,7 +141,7 @@ function narrowViolation<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,
   meter: Meter,
-): Reason {
+): ViolationReason {
   const operations = narrow(
     [...history.keys()],
     (counted, limited) => searchOrder(model, history, counted, limited) === undefined,
@@ -156,7 +156,7 @@ function narrowViolation<State, Input, Output>(
   };
 }
 
-function sessionEdges(history: History<unknown, unknown>, operations: readonly number[]): Edge[] {
+function sessionEdges(history: History<unknown, unknown>, operations: readonly number[]): OrderEdge[] {
   const chosen = new Set(operations);
   return sessionsOf(history, ranks(history))
     .map((session) => session.filter((id) => chosen.has(id)))

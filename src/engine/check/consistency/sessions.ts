@@ -23,7 +23,7 @@
  * writers for a plain violation of monotonic reads. So it covers a process's reads only up to the first that no order
  * of the writes makes monotonic.
  */
-import type { Budget } from '../linearizability/check.ts';
+import type { LinearizabilityBudget } from '../linearizability/check.ts';
 import { chain, ownWrites, readsFrom, versionChains, writesAfterReads } from './arrows.ts';
 import { GENEROUS, runWithinBudget, type Meter } from './meter.ts';
 import { findMonotonicReads } from './monotonic-reads.ts';
@@ -87,7 +87,7 @@ const DEFINITIONS: Readonly<Record<SessionGuarantee, Definition>> = {
 export function checkSession(
   history: RegisterHistory,
   guarantee: SessionGuarantee,
-  budget: Budget = GENEROUS,
+  budget: LinearizabilityBudget = GENEROUS,
 ): Consistency {
   const registers = indexRegisters(history);
   const thinAir = findThinAirRead(history, registers);

@@ -5,20 +5,20 @@
  * Bouajjani et al., POPL 2017, section 4), so it takes a budget. Each pattern that rules out a choice involves few
  * reads, and no choice that matches these reads the same way is tried again.
  */
-import { Choices } from './choices.ts';
+import { SourceChoices } from './choices.ts';
 import type { Meter } from './meter.ts';
 import { narrow } from './narrow.ts';
-import { OPEN, type Registers, type Sources } from './registers.ts';
-import type { Consistency, Edge, Orders, Reason } from './verdict.ts';
+import { OPEN, type Registers, type ReadSources } from './registers.ts';
+import type { Consistency, OrderEdge, Orders, ViolationReason } from './verdict.ts';
 
 /** Why a matching of reads with writes is impossible, or the orders that explain it. */
-export type SourcesJudgment = { readonly reason: Reason } | { readonly orders: Orders };
+export type SourcesJudgment = { readonly reason: ViolationReason } | { readonly orders: Orders };
 
 /**
  * Judges a history in which some reads are matched with writes. A reason holds no matter how the reads outside it are
  * matched.
  */
-export type Judge = (sources: Sources, meter: Meter) => SourcesJudgment;
+export type Judge = (sources: ReadSources, meter: Meter) => SourcesJudgment;
 
 /** The most moves for collecting a reason against each choice. */
 const REASON_MOVES = 1_000_000;
@@ -63,7 +63,7 @@ export function decideSources(registers: Registers, reads: readonly number[], ju
 
 class SourceSearch {
   /** Why the model is violated for every choice, if a single pattern shows it. */
-  sureReason: Reason | undefined;
+  sureReason: ViolationReason | undefined;
   private readonly registers: Registers;
   private readonly reads: readonly number[];
   private readonly judge: Judge;
@@ -71,8 +71,8 @@ class SourceSearch {
   /** Reads with several candidates, and the variable number of each. */
   private readonly unsure: readonly number[];
   private readonly variables: ReadonlyMap<number, number>;
-  private readonly sources: Sources;
-  private readonly reasons: Reason[] = [];
+  private readonly sources: ReadSources;
+  private readonly reasons: ViolationReason[] = [];
 
   constructor(registers: Registers, reads: readonly number[], judge: Judge, meter: Meter) {
     this.registers = registers;
@@ -96,7 +96,7 @@ class SourceSearch {
       return undefined;
     }
     if (this.unsure.length === 0) return sure.orders;
-    const choices = new Choices(
+    const choices = new SourceChoices(
       this.unsure.map((read) => this.candidatesOf(read).length),
       (moves) => this.meter.spend(moves),
     );
@@ -131,7 +131,7 @@ class SourceSearch {
     return this.judge(this.sources, this.meter);
   }
 
-  private unsureReadsOf(reason: Reason): readonly number[] {
+  private unsureReadsOf(reason: ViolationReason): readonly number[] {
     const ids = new Set(listMatchedReads(reason));
     return this.unsure.filter((read) => ids.has(this.registers.events[read]!.id));
   }
@@ -142,7 +142,7 @@ class SourceSearch {
 }
 
 /** The reads for which a reason depends on the write they returned. */
-function listMatchedReads({ edges, support }: Reason): number[] {
+function listMatchedReads({ edges, support }: ViolationReason): number[] {
   return [...edges, ...support].flatMap(({ from, to, kind, via }) => {
     if (kind === 'reads-from') return [to];
     return kind === 'read-before' && via === undefined ? [from] : [];
@@ -150,7 +150,12 @@ function listMatchedReads({ edges, support }: Reason): number[] {
 }
 
 /** Finds a small set of reads that can't all be matched with writes, and what rules out each way to match them. */
-function explainUnmatchableReads(registers: Registers, reads: readonly number[], judge: Judge, meter: Meter): Reason {
+function explainUnmatchableReads(
+  registers: Registers,
+  reads: readonly number[],
+  judge: Judge,
+  meter: Meter,
+): ViolationReason {
   const core = narrow(
     reads,
     (part, limited) => new SourceSearch(registers, part, judge, limited).run() === undefined,
@@ -163,7 +168,7 @@ function explainUnmatchableReads(registers: Registers, reads: readonly number[],
   });
   const id = (event: number) => registers.events[event]!.id;
   const edges = core.flatMap((read) =>
-    registers.events[read]!.candidates.flatMap((from): Edge[] =>
+    registers.events[read]!.candidates.flatMap((from): OrderEdge[] =>
       from >= 0 ? [{ from: id(from), to: id(read), kind: 'may-read' }] : [],
     ),
   );

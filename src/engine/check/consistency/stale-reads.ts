@@ -8,7 +8,7 @@
  * Then 1 would have been there all the time from 10 to 40 ms, which leaves no room for 2.
  */
 import { orderEvents, type History } from '../history.ts';
-import type { RegisterHistory, Value } from './register-history.ts';
+import type { RegisterHistory, RegisterValue } from './register-history.ts';
 
 export interface StaleRead {
   /** The read's index in the history. The other fields refer to operations by index, too. */
@@ -25,7 +25,7 @@ export interface StaleRead {
 
 /** A value and the completed operations on it. */
 interface Version {
-  readonly value: Value;
+  readonly value: RegisterValue;
   readonly write: number | undefined;
   /** The operation that ended first, and when. The initial value was there before everything began. */
   readonly first: number | undefined;
@@ -43,7 +43,7 @@ interface Version {
  */
 export function findStaleReads(history: RegisterHistory, ids: readonly number[]): readonly StaleRead[] | undefined {
   const [begins, ends] = timesOf(history);
-  const versions = new Map<Value, Version>([
+  const versions = new Map<RegisterValue, Version>([
     [null, { value: null, write: undefined, first: undefined, settled: -1, last: undefined, wanted: -1 }],
   ]);
   for (const write of ids) {

@@ -1,9 +1,9 @@
 /** Reads of values that nobody wrote. No model explains them. */
 import { nameOfRegister, type RegisterHistory } from './register-history.ts';
 import type { Registers } from './registers.ts';
-import type { Reason } from './verdict.ts';
+import type { ViolationReason } from './verdict.ts';
 
-export function findThinAirRead(history: RegisterHistory, { events }: Registers): Reason | undefined {
+export function findThinAirRead(history: RegisterHistory, { events }: Registers): ViolationReason | undefined {
   const read = events.find(({ isWrite, candidates }) => !isWrite && candidates.length === 0);
   if (!read) return undefined;
   const { id, process, key } = read;

@@ -21,7 +21,7 @@ export type EdgeKind =
   /** The second returned a value that the first, among others, may have written. */
   | 'may-read';
 
-export interface Edge {
+export interface OrderEdge {
   readonly from: number;
   readonly to: number;
   readonly kind: EdgeKind;
@@ -30,7 +30,7 @@ export interface Edge {
 }
 
 /** How a history violates a model. */
-export interface Reason {
+export interface ViolationReason {
   /**
    * The pattern's name in the literature, or the model's. `no-order`: only an exhaustive search shows that no order
    * exists. `no-sources`: values were written more than once, and every way to match reads with writes leads to some
@@ -41,9 +41,9 @@ export interface Reason {
   /** The operations involved, including those of `support`. */
   readonly operations: readonly number[];
   /** The arrows of the cycle in sequence, if there is one. */
-  readonly edges: readonly Edge[];
+  readonly edges: readonly OrderEdge[];
   /** The arrows from which the derived arrows of the cycle follow. */
-  readonly support: readonly Edge[];
+  readonly support: readonly OrderEdge[];
   /** The process whose view is impossible, if the violation is about a single one. */
   readonly process?: number;
 }
@@ -53,7 +53,7 @@ export type Orders = ReadonlyMap<string, readonly number[]>;
 
 export type Consistency =
   | { readonly kind: 'holds'; readonly orders: Orders }
-  | { readonly kind: 'violated'; readonly reason: Reason }
+  | { readonly kind: 'violated'; readonly reason: ViolationReason }
   | {
       readonly kind: 'undecided';
       /** Configurations explored, or choices of sources tried. */ readonly states: number;

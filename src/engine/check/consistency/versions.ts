@@ -4,8 +4,8 @@
  */
 import type { Meter } from './meter.ts';
 import type { Pasts } from './pasts.ts';
-import { buildConflict, findPath, type Conflict } from './reasons.ts';
-import { INITIAL, OPEN, type Sources } from './registers.ts';
+import { buildConflict, findPath, type OrderConflict } from './reasons.ts';
+import { INITIAL, OPEN, type ReadSources } from './registers.ts';
 import type { RelationEdge, Relation } from './relation.ts';
 
 const BYTES_OF_AN_ARROW = 100;
@@ -13,12 +13,12 @@ const BYTES_OF_AN_ARROW = 100;
 /** The reads that count, and the writes that they returned. */
 export interface Readings {
   readonly reads: readonly number[];
-  readonly sources: Sources;
+  readonly sources: ReadSources;
 }
 
 /** The arrows form a cycle; `isInitial` if a read found nothing although it sees a write. */
-export interface Contradiction {
-  readonly conflict: Conflict;
+export interface VersionCycle {
+  readonly conflict: OrderConflict;
   readonly isInitial: boolean;
 }
 
@@ -33,7 +33,7 @@ export function drawOnce(
   seen: Pasts,
   applied: Pasts,
   meter: Meter,
-): Contradiction | undefined {
+): VersionCycle | undefined {
   const order = relation.order();
   if (!order) return findCycle(relation);
   seen.compute(relation, order, meter);
@@ -54,7 +54,7 @@ export function drawAll(
   pasts: Pasts,
   meter: Meter,
   given?: Pasts,
-): Contradiction | undefined {
+): VersionCycle | undefined {
   for (let known = given; ; known = undefined) {
     if (known) pasts.copy(known, meter);
     else {
@@ -79,7 +79,7 @@ function drawRound(
   applied: Pasts,
   since: () => number,
   meter: Meter,
-): Contradiction | undefined {
+): VersionCycle | undefined {
   for (const read of reads) {
     const source = sources[read]!;
     const initial = initialConflict(relation, seen, read, source, since(), meter);
@@ -110,7 +110,7 @@ export function initialConflict(
   source: number,
   below: number,
   meter: Meter,
-): Contradiction | undefined {
+): VersionCycle | undefined {
   const [write] = source === INITIAL ? pasts.rivals(read, undefined, pasts, meter) : [];
   if (write === undefined) return undefined;
   return {
@@ -122,7 +122,7 @@ export function initialConflict(
   };
 }
 
-export function findCycle(relation: Relation): Contradiction {
+export function findCycle(relation: Relation): VersionCycle {
   return {
     conflict: buildConflict(
       relation,

@@ -1,7 +1,7 @@
 /** A drain dequeues until the queue is empty. Its elements may be listed in any order. */
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { TextError } from './errors.ts';
-import type { RawOperation, Value } from './events.ts';
+import type { RawOperation, PlainValue } from './events.ts';
 
 /** Stands for a drain in the history of a value that it should have found. */
 export const MISS = 'drain misses';
@@ -18,7 +18,7 @@ export function expandDrains(operations: readonly RawOperation[]): readonly RawO
         operation.end,
         'a drain gives the elements that it took; what one of unknown outcome took is not known.',
       );
-    return [...(elements as readonly Value[]), null].map((element) => ({
+    return [...(elements as readonly PlainValue[]), null].map((element) => ({
       ...operation,
       f: element === null ? 'drain' : 'dequeue',
       result: key === undefined ? element : [key, element],
@@ -57,8 +57,8 @@ function findMisses(drain: RawOperation, operations: readonly RawOperation[]): R
 }
 
 /** The value as `[key value]`, if the operation has no key beside it. */
-function pairOf({ key }: RawOperation, value: Value | undefined): readonly Value[] | undefined {
-  return key === undefined && Array.isArray(value) && value.length === 2 ? (value as readonly Value[]) : undefined;
+function pairOf({ key }: RawOperation, value: PlainValue | undefined): readonly PlainValue[] | undefined {
+  return key === undefined && Array.isArray(value) && value.length === 2 ? (value as readonly PlainValue[]) : undefined;
 }
 
 function processAfter(operations: readonly RawOperation[]): number {

@@ -2,7 +2,8 @@
  * Reads EDN (extensible data notation, github.com/edn-format/edn), the format of Jepsen's histories. A parser of our
  * own can say where an error is. Numbers become JavaScript numbers; integers beyond 2^53 keep all their digits.
  */
-import { TextError, type Place } from './errors.ts';
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
+import { TextError } from './errors.ts';
 import { MAX_LEVELS, createLocator } from './json.ts';
 
 export type Edn =
@@ -63,7 +64,7 @@ export class EdnMap {
 }
 
 /** A value and the place where it begins. */
-interface Placed extends Place {
+interface Placed extends TextPosition {
   readonly value: Edn;
 }
 

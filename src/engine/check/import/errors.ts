@@ -1,14 +1,9 @@
 /** Errors in history files written by other tools. */
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 
 /** The error for a text that isn't a history, or is one of another kind of object than expected. */
 export class HistoryFormatError extends UserError {}
-
-/** A position in a text; line and column start at 1. */
-export interface Place {
-  readonly line: number;
-  readonly column: number;
-}
 
 /** A reason that is longer than this quotes the file instead of saying what is wrong. */
 const LONGEST_REASON = 400;
@@ -19,7 +14,7 @@ export class TextError extends HistoryFormatError {
   readonly column: number;
   readonly reason: string;
 
-  constructor({ line, column }: Place, said: string) {
+  constructor({ line, column }: TextPosition, said: string) {
     const reason =
       said.length <= LONGEST_REASON
         ? said

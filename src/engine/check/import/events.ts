@@ -1,23 +1,30 @@
 /** The events of a history file in a common form: operations are invoked and complete. */
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
-import { TextError, type Place } from './errors.ts';
+import { TextError } from './errors.ts';
 
 /** Plain values: keywords and symbols become strings, lists and sets become arrays, maps become objects. */
-export type Value = null | boolean | number | string | readonly Value[] | { readonly [key: string]: Value };
+export type PlainValue =
+  | null
+  | boolean
+  | number
+  | string
+  | readonly PlainValue[]
+  | { readonly [key: string]: PlainValue };
 
 export const EVENT_TYPES = ['invoke', 'ok', 'fail', 'info'] as const;
 export type EventType = (typeof EVENT_TYPES)[number];
 
-export interface HistoryEvent extends Place {
+export interface HistoryEvent extends TextPosition {
   readonly type: EventType;
   /** The operation: `read`, `write`, `cas`, `enqueue`, `txn` and so on. */
   readonly f: string;
-  readonly value: Value;
+  readonly value: PlainValue;
   /** The key, if the file has it apart from the value. */
-  readonly key: Value | undefined;
+  readonly key: PlainValue | undefined;
   readonly process: string;
   /** The reason for a failed operation, if the file has one. */
-  readonly error: Value | undefined;
+  readonly error: PlainValue | undefined;
   /** The event's time in the file's units, if the file has times. */
   readonly time: number | undefined;
   /** The event's index in the history, if the file gives one. */
@@ -49,22 +56,22 @@ export function gather<Item>(items: Iterable<Item>, eventsOf: (item: Item) => re
 export const IN_PARTS = 'Check a part of it: each key by itself, or only the beginning.';
 
 /** An operation with its invocation and completion. Times are positions among the events. */
-export interface RawOperation extends Place {
+export interface RawOperation extends TextPosition {
   /** A unique number per process. After an operation of unknown outcome, the process gets a new one. */
   readonly process: number;
   /** The process's name in the file. */
   readonly client: string;
   readonly f: string;
-  readonly key: Value | undefined;
+  readonly key: PlainValue | undefined;
   /** The value that the operation was invoked with, and the value it completed with. */
-  readonly argument: Value;
-  readonly result: Value | undefined;
+  readonly argument: PlainValue;
+  readonly result: PlainValue | undefined;
   readonly outcome: 'ok' | 'fail' | 'unknown';
-  readonly error: Value | undefined;
+  readonly error: PlainValue | undefined;
   readonly invoked: number;
   readonly returned: number;
   /** The position of the completion in the file, or else that of the invocation. */
-  readonly end: Place;
+  readonly end: TextPosition;
 }
 
 interface Open {

@@ -1,6 +1,7 @@
 /** Reads the values of single fields, in any format. */
-import { TextError, type Place } from './errors.ts';
-import type { EventType, Value } from './events.ts';
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
+import { TextError } from './errors.ts';
+import type { EventType, PlainValue } from './events.ts';
 
 /** Counts what isn't a client operation, by kind. */
 export type PassOver = (what: string, count?: number) => void;
@@ -12,13 +13,15 @@ const MICRO_OPERATIONS: readonly unknown[] = ['append', 'r', 'read', 'w', 'write
 /**
  * Whether a value is a list of micro-operations. `[[:append 3 1] [:r 3 nil]]` is a transaction, whatever its `:f` says.
  */
-export function areMicroOperations(value: Value): boolean {
+export function areMicroOperations(value: PlainValue): boolean {
   return (
     Array.isArray(value) &&
     value.length > 0 &&
     value.every(
-      (item: Value) =>
-        Array.isArray(item) && item.length === 3 && MICRO_OPERATIONS.includes(nameOf((item as readonly Value[])[0])),
+      (item: PlainValue) =>
+        Array.isArray(item) &&
+        item.length === 3 &&
+        MICRO_OPERATIONS.includes(nameOf((item as readonly PlainValue[])[0])),
     )
   );
 }
@@ -40,7 +43,7 @@ const TYPES = meanings<EventType>({
 });
 
 /** The event type that a value names; undefined if it names none. */
-export function typeOf(value: Value | undefined): EventType | undefined {
+export function typeOf(value: PlainValue | undefined): EventType | undefined {
   return TYPES.get(nameOf(value)?.trim().toLowerCase() ?? '');
 }
 
@@ -55,17 +58,17 @@ const FUNCTIONS = meanings({
   release: ['unlock'],
 });
 
-export function parseFunctionName(value: Value, place: Place): string {
+export function parseFunctionName(value: PlainValue, place: TextPosition): string {
   const name = nameOf(value)?.trim().toLowerCase();
   if (!name) throw new TextError(place, `what is done has a name, such as read; ${JSON.stringify(value)} is none.`);
   return FUNCTIONS.get(name) ?? name;
 }
 
 /** Reads a name without its leading colon, which some tools keep when they write a keyword as JSON. */
-export function nameOf(value: Value | undefined): string | undefined {
+export function nameOf(value: PlainValue | undefined): string | undefined {
   return typeof value === 'string' ? value.replace(/^:/, '') : undefined;
 }
 
-export function textOf(value: Value): string {
+export function textOf(value: PlainValue): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }

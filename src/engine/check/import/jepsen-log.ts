@@ -1,7 +1,8 @@
 /** Jepsen's log lines: `INFO jepsen.util - 0 :invoke :write 3`, with any logger prefix before the process. */
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
 import { Keyword, readFirstEdn, type Edn } from './edn.ts';
-import { TextError, type Place } from './errors.ts';
-import { gather, TRANSACTION, type EventType, type HistoryEvent, type Value } from './events.ts';
+import { TextError } from './errors.ts';
+import { gather, TRANSACTION, type EventType, type HistoryEvent, type PlainValue } from './events.ts';
 import { EXAMPLE } from './field-names.ts';
 import { areMicroOperations, NEMESIS, type PassOver } from './fields.ts';
 import { toJson } from './jepsen-maps.ts';
@@ -70,8 +71,8 @@ export function readLog(text: string, passOver: PassOver): HistoryEvent[] {
 function parseEnding(
   type: EventType,
   rest: string,
-  place: Place,
-): { readonly value: Value; readonly error: Value | undefined } {
+  place: TextPosition,
+): { readonly value: PlainValue; readonly error: PlainValue | undefined } {
   const first = parseFirstValue(rest, place);
   if (!first) return { value: null, error: undefined };
   const after = first.rest.trim();
@@ -82,7 +83,7 @@ function parseEnding(
 
 function parseFirstValue(
   rest: string,
-  { line, column }: Place,
+  { line, column }: TextPosition,
 ): { readonly value: Edn; readonly rest: string } | undefined {
   try {
     return readFirstEdn(rest);

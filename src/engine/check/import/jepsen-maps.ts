@@ -4,7 +4,7 @@
  */
 import { EdnMap, EdnSet, EdnSymbol, Keyword, readEdnItems, Tagged, type Edn, type EdnText } from './edn.ts';
 import { TextError } from './errors.ts';
-import type { HistoryEvent, Value } from './events.ts';
+import type { HistoryEvent, PlainValue } from './events.ts';
 import { textOf, type PassOver } from './fields.ts';
 import { readRecords, type NamedValues } from './records.ts';
 
@@ -38,7 +38,7 @@ function entriesOf({ entries }: EdnMap): NamedValues['entries'] {
 }
 
 /** Converts an EDN value to JSON. */
-export function toJson(value: Edn): Value {
+export function toJson(value: Edn): PlainValue {
   if (value instanceof Keyword || value instanceof EdnSymbol) return value.name;
   if (value instanceof Tagged) return toJson(value.value);
   if (value instanceof EdnSet) return value.items.map(toJson);

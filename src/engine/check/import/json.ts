@@ -3,8 +3,9 @@
  * it rounds integers beyond 2^53. Everything else goes through a parser that knows positions.
  */
 import { parseTree, printParseErrorCode, visit, type JSONVisitor, type Node } from 'jsonc-parser';
-import { TextError, type Place } from './errors.ts';
-import type { Value } from './events.ts';
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
+import { TextError } from './errors.ts';
+import type { PlainValue } from './events.ts';
 import { EXAMPLE } from './field-names.ts';
 
 /** The nesting limit is deeper than any real history, and shallow enough for every stack. */
@@ -17,10 +18,10 @@ const MANY_DIGITS = /\d{16}/;
  * @param place the location of the text's first character
  * @throws TextError
  */
-function parseJson(text: string, place: Place): Value {
+function parseJson(text: string, place: TextPosition): PlainValue {
   if (!MANY_DIGITS.test(text)) {
     try {
-      return JSON.parse(text) as Value;
+      return JSON.parse(text) as PlainValue;
     } catch {
       // The parser below says what is wrong, and where.
     }
@@ -46,7 +47,7 @@ function wordsOf(code: string): string {
   return code.replace(/\B[A-Z]/g, (letter) => ` ${letter}`).toLowerCase();
 }
 
-function valueOf(node: Node, text: string): Value {
+function valueOf(node: Node, text: string): PlainValue {
   const children = node.children ?? [];
   if (node.type === 'array') return children.map((child) => valueOf(child, text));
   if (node.type === 'object')
@@ -56,7 +57,7 @@ function valueOf(node: Node, text: string): Value {
   // An integer too large for a number stays a string of digits, so it equals only itself.
   if (node.type === 'number' && Number.isInteger(node.value) && !Number.isSafeInteger(node.value))
     return text.slice(node.offset, node.offset + node.length);
-  return node.value as Value;
+  return node.value as PlainValue;
 }
 
 /**
@@ -65,8 +66,8 @@ function valueOf(node: Node, text: string): Value {
  */
 export function createLocator(
   text: string,
-  { line, column }: Place = { line: 1, column: 1 },
-): (offset: number) => Place {
+  { line, column }: TextPosition = { line: 1, column: 1 },
+): (offset: number) => TextPosition {
   let lineStart = 1 - column;
   // The next line break is remembered, because searching again for the end of a long line takes as long as the line.
   let newLine = text.indexOf('\n');
@@ -84,7 +85,7 @@ export function createLocator(
  * The values of a text, one after another or all in one array, each with its position. They are read lazily, so the
  * values of a long text needn't all be in memory. Iterating throws a TextError.
  */
-export function* readJsonItems(text: string): Generator<{ readonly value: Value; readonly place: Place }> {
+export function* readJsonItems(text: string): Generator<{ readonly value: PlainValue; readonly place: TextPosition }> {
   const placeOf = createLocator(text);
   let at = skipSpace(text, 0);
   const opened = text[at] === '[' ? placeOf(at) : undefined;
@@ -110,7 +111,7 @@ function skipSpace(text: string, from: number): number {
 }
 
 /** The end of the value at an offset: its closing bracket, or the next separator. */
-function findEndOfValue(text: string, from: number, place: Place): number {
+function findEndOfValue(text: string, from: number, place: TextPosition): number {
   const marks = /["[\]{},\n]/g;
   marks.lastIndex = from;
   let level = 0;

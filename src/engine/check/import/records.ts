@@ -10,25 +10,34 @@
  * As in Porcupine's models, the input of a whole operation may be an object with `op`, `key` and `value`, and its output
  * one with `value`.
  */
-import { TextError, type Place } from './errors.ts';
-import { gather, sortByTime, TRANSACTION, UNNAMED, type EventType, type HistoryEvent, type Value } from './events.ts';
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
+import { TextError } from './errors.ts';
+import {
+  gather,
+  sortByTime,
+  TRANSACTION,
+  UNNAMED,
+  type EventType,
+  type HistoryEvent,
+  type PlainValue,
+} from './events.ts';
 import { EXAMPLE, namingOf, type Field, type Naming } from './field-names.ts';
 import { areMicroOperations, parseFunctionName, nameOf, NEMESIS, textOf, typeOf, type PassOver } from './fields.ts';
 import { readJsonItems } from './json.ts';
 import { parseTime } from './times.ts';
 
 export interface NamedValues {
-  readonly entries: readonly (readonly [name: string, value: Value])[];
-  readonly place: Place;
+  readonly entries: readonly (readonly [name: string, value: PlainValue])[];
+  readonly place: TextPosition;
 }
 
-type Fields = Partial<Record<Field, Value>>;
+type Fields = Partial<Record<Field, PlainValue>>;
 
 interface Entry {
   readonly fields: Fields;
   /** The names that stand for no field. */
   readonly others: readonly string[];
-  readonly place: Place;
+  readonly place: TextPosition;
 }
 
 /**
@@ -65,7 +74,7 @@ class RecordReader {
   private readonly passOver: PassOver;
   private readonly namings = new Map<string, Naming | undefined>();
   /** The first record decides whether all are whole operations. */
-  private first: { readonly isWhole: boolean; readonly place: Place } | undefined;
+  private first: { readonly isWhole: boolean; readonly place: TextPosition } | undefined;
   /**
    * Tracks the fields that only some operations have: true once a record had the field, and until then the first record
    * that lacks it.
@@ -126,7 +135,7 @@ class RecordReader {
     if (isThere || !this.sought.has(field)) this.sought.set(field, isThere || entry);
   }
 
-  private unwrapped(object: Readonly<Record<string, Value>>, place: Place): Fields {
+  private unwrapped(object: Readonly<Record<string, PlainValue>>, place: TextPosition): Fields {
     return this.entryOf({ entries: Object.entries(object), place }).fields;
   }
 
@@ -204,12 +213,12 @@ function parseEvent(entry: Entry): HistoryEvent {
   };
 }
 
-function isObject(value: Value | undefined): value is Readonly<Record<string, Value>> {
+function isObject(value: PlainValue | undefined): value is Readonly<Record<string, PlainValue>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** Whether a value names an operation. Some files have that name in the field for the type. */
-function isFunction(value: Value): boolean {
+function isFunction(value: PlainValue): boolean {
   return typeof value === 'string' && /^(read|write|cas|get|put|set|append|add|enqueue|dequeue)$/i.test(value);
 }
 
@@ -218,22 +227,22 @@ function isResult({ key, value }: Fields): boolean {
   return key !== undefined || !Array.isArray(value) || value.length !== 2;
 }
 
-function argumentOf({ value = null, expected }: Fields): Value {
+function argumentOf({ value = null, expected }: Fields): PlainValue {
   return expected === undefined || Array.isArray(value) ? value : [expected, value];
 }
 
 /** Go and Java write an empty error where there is none. */
-function errorOf({ error }: Fields): Value | undefined {
+function errorOf({ error }: Fields): PlainValue | undefined {
   return error === null || error === '' || error === false ? undefined : error;
 }
 
 /** An error without a type leaves open whether the operation took effect. */
 function parseEnding(
   f: string,
-  said: Value | undefined,
-  output: Value | undefined,
-  error: Value | undefined,
-  place: Place,
+  said: PlainValue | undefined,
+  output: PlainValue | undefined,
+  error: PlainValue | undefined,
+  place: TextPosition,
 ): EventType {
   const type = typeOf(said);
   if (type === 'fail' || type === 'info') return type;
@@ -243,7 +252,7 @@ function parseEnding(
   return said === false || (ATTEMPTS.has(f) && output === false) ? 'fail' : 'ok';
 }
 
-function parseMoment(value: Value | undefined, which: string, place: Place): number {
+function parseMoment(value: PlainValue | undefined, which: string, place: TextPosition): number {
   const time = parseTime(value);
   if (time === undefined)
     throw new TextError(

@@ -1,4 +1,4 @@
-import type { Value } from './events.ts';
+import type { PlainValue } from './events.ts';
 
 const TIMESTAMP = /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d+))? ?(?:Z|UTC|([+-])(\d\d):?(\d\d)?)?$/i;
 
@@ -6,7 +6,7 @@ const TIMESTAMP = /^(\d{4})-(\d\d)-(\d\d)[T ](\d\d):(\d\d):(\d\d)(?:[.,](\d+))? 
  * Reads a time: a number, or an ISO 8601 timestamp as milliseconds. Integers too large for a number arrive as digits.
  * Rounding is fine for times: it can only make operations overlap.
  */
-export function parseTime(value: Value | undefined): number | undefined {
+export function parseTime(value: PlainValue | undefined): number | undefined {
   const time = typeof value === 'string' && value.trim() !== '' ? (parseTimestamp(value) ?? Number(value)) : value;
   return typeof time === 'number' && Number.isFinite(time) ? time : undefined;
 }

@@ -1,7 +1,7 @@
 /** Transactions in a history file, as Jepsen's list-append and read-write register tests write them. */
 import type { MicroOperation, Transaction, TransactionHistory } from '../transactions/history.ts';
 import { TextError } from './errors.ts';
-import { TRANSACTION, type RawOperation, type Value } from './events.ts';
+import { TRANSACTION, type RawOperation, type PlainValue } from './events.ts';
 import { nameOf } from './fields.ts';
 
 /** Whether the operations are transactions, `{:f :txn, :value [[:append 3 1] [:r 3 nil]]}`. */
@@ -23,7 +23,7 @@ export function interpretTransactions(operations: readonly RawOperation[]): Tran
     return {
       process,
       client,
-      operations: (written as readonly Value[]).map((micro) => parseMicroOperation(operation, micro, came)),
+      operations: (written as readonly PlainValue[]).map((micro) => parseMicroOperation(operation, micro, came)),
       invoked,
       completed: returned,
       status: outcome === 'ok' ? 'committed' : outcome === 'fail' ? 'aborted' : 'unknown',
@@ -31,9 +31,9 @@ export function interpretTransactions(operations: readonly RawOperation[]): Tran
   });
 }
 
-function parseMicroOperation(operation: RawOperation, micro: Value, readsAreKnown: boolean): MicroOperation {
+function parseMicroOperation(operation: RawOperation, micro: PlainValue, readsAreKnown: boolean): MicroOperation {
   if (!Array.isArray(micro) || micro.length !== 3) throw wrong(operation, micro);
-  const [op, key, value] = micro as unknown as readonly [Value, Value, Value];
+  const [op, key, value] = micro as unknown as readonly [PlainValue, PlainValue, PlainValue];
   if (!isName(key)) throw wrong(operation, micro);
   switch (nameOf(op)) {
     case 'append':
@@ -57,7 +57,7 @@ function isName(value: unknown): value is string | number {
   return typeof value === 'string' || typeof value === 'number';
 }
 
-function wrong(operation: RawOperation, found: Value): TextError {
+function wrong(operation: RawOperation, found: PlainValue): TextError {
   return new TextError(
     operation,
     `a transaction is a list of [:append key value], [:w key value] and [:r key value], where keys and values are numbers or texts; this is ${JSON.stringify(found)}.`,

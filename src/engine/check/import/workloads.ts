@@ -1,4 +1,5 @@
 /** Interprets the operations of a history file for objects with a known specification. */
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
 import type { History, Operation } from '../history.ts';
 import type { Content, ReadableSetInput } from '../linearizability/model-types.ts';
 import type { Model } from '../linearizability/model.ts';
@@ -15,12 +16,12 @@ import {
   unorderedQueue,
 } from '../linearizability/models.ts';
 import { expandDrains, expandDrainsWithLosses, MISS } from './drains.ts';
-import { HistoryFormatError, TextError, type Place } from './errors.ts';
-import type { RawOperation, Value } from './events.ts';
+import { HistoryFormatError, TextError } from './errors.ts';
+import type { RawOperation, PlainValue } from './events.ts';
 import { textOf } from './fields.ts';
 
 /** A history and its object. Only the workload knows their types. */
-export interface Workload {
+export interface ImportedWorkload {
   readonly name: WorkloadName;
   readonly model: Model<unknown, unknown, unknown>;
   readonly history: History<unknown, unknown>;
@@ -94,8 +95,8 @@ function countsInNumbers({ f, argument, result, outcome }: RawOperation): boolea
     : outcome !== 'ok' || typeof unkeyed(result ?? null) === 'number';
 }
 
-function unkeyed(value: Value): Value {
-  return Array.isArray(value) && value.length === 2 ? (value as readonly Value[])[1]! : value;
+function unkeyed(value: PlainValue): PlainValue {
+  return Array.isArray(value) && value.length === 2 ? (value as readonly PlainValue[])[1]! : value;
 }
 
 /**
@@ -106,7 +107,7 @@ export function interpret(
   name: WorkloadName,
   operations: readonly RawOperation[],
   options: WorkloadOptions = {},
-): Workload {
+): ImportedWorkload {
   const { model, reading, expand } = OBJECTS[name](operations, options);
   const history: Operation<unknown, unknown>[] = [];
   const sources: RawOperation[] = [];
@@ -180,10 +181,10 @@ function writesPair({ f, argument }: RawOperation): boolean {
 }
 
 /** Splits a value of the form `[key value]`, or `[key old new]` for a compare-and-set. */
-function parseKeyedPair(operation: RawOperation, value: Value): readonly [Value, Value] {
+function parseKeyedPair(operation: RawOperation, value: PlainValue): readonly [PlainValue, PlainValue] {
   if (isCas(operation.f) && Array.isArray(value) && value.length === 3)
-    return [(value as readonly Value[])[0]!, value.slice(1) as readonly Value[]];
-  if (Array.isArray(value) && value.length === 2) return value as unknown as readonly [Value, Value];
+    return [(value as readonly PlainValue[])[0]!, value.slice(1) as readonly PlainValue[]];
+  if (Array.isArray(value) && value.length === 2) return value as unknown as readonly [PlainValue, PlainValue];
   throw new TextError(
     operation,
     `other operations name a key, as in [key value]; the value of this ${operation.f} is ${JSON.stringify(value)}.`,
@@ -275,7 +276,7 @@ const readSet: Reading = (operation) => {
       throw new TextError(operation.end, `a read of a set gives its elements, not ${JSON.stringify(result ?? null)}.`);
     return {
       input: { op: 'read' },
-      output: (result as readonly Value[]).map((value) => content(operation.end, value)),
+      output: (result as readonly PlainValue[]).map((value) => content(operation.end, value)),
     };
   }
   if (f !== 'add' && f !== 'remove' && f !== 'contains')
@@ -320,15 +321,15 @@ const readList: Reading = (operation) => {
     throw new TextError(operation.end, `a read of a list gives its elements, not ${JSON.stringify(list)}.`);
   return {
     input: { op: 'read', key: keyText(key) },
-    output: (list as readonly Value[]).map((item) => content(operation.end, item)),
+    output: (list as readonly PlainValue[]).map((item) => content(operation.end, item)),
   };
 };
 
 /** Reads `:append [key value]`, `:read [key nil]`, or a transaction with one such operation, `:txn [[:r key nil]]`. */
 function listOperation(
   operation: RawOperation,
-  value: Value,
-): { readonly f: 'append' | 'read'; readonly key: Value; readonly value: Value } {
+  value: PlainValue,
+): { readonly f: 'append' | 'read'; readonly key: PlainValue; readonly value: PlainValue } {
   const micro =
     operation.f === 'txn'
       ? parseMicroOperation(operation, value)
@@ -338,42 +339,42 @@ function listOperation(
   return { f: f === 'append' ? f : 'read', key, value: item };
 }
 
-function parseMicroOperation(operation: RawOperation, value: Value): readonly Value[] {
-  const [micro] = Array.isArray(value) && value.length === 1 ? (value as readonly Value[]) : [];
+function parseMicroOperation(operation: RawOperation, value: PlainValue): readonly PlainValue[] {
+  const [micro] = Array.isArray(value) && value.length === 1 ? (value as readonly PlainValue[]) : [];
   if (!Array.isArray(micro))
     throw new TextError(
       operation,
       `only a transaction of one operation, such as [[:append 1 2]], is one of a list; this is ${JSON.stringify(value)}.`,
     );
-  return micro as readonly Value[];
+  return micro as readonly PlainValue[];
 }
 
 function isOneMicroOperation({ f, argument }: RawOperation): boolean {
   return f === 'txn' && Array.isArray(argument) && argument.length === 1;
 }
 
-function content(place: Place, value: Value): Content {
+function content(place: TextPosition, value: PlainValue): Content {
   if (typeof value !== 'object' || value === null) return value;
   throw new TextError(place, `a value is a number, a text, true, false or nil, not ${JSON.stringify(value)}.`);
 }
 
-function amount(place: Place, value: Value): number {
+function amount(place: TextPosition, value: PlainValue): number {
   if (typeof value !== 'number')
     throw new TextError(place, `a counter counts in numbers, not in ${JSON.stringify(value)}.`);
   return value;
 }
 
-function parsePair(operation: RawOperation, value: Value): readonly [Value, Value] {
+function parsePair(operation: RawOperation, value: PlainValue): readonly [PlainValue, PlainValue] {
   if (!Array.isArray(value) || value.length !== 2)
     throw new TextError(
       operation,
       `the value of ${operation.f} is a pair such as [1 2], not ${JSON.stringify(value)}.`,
     );
-  return value as unknown as readonly [Value, Value];
+  return value as unknown as readonly [PlainValue, PlainValue];
 }
 
 /** Converts a key to text. A string that looks like another kind of value gets quotes. */
-function keyText(key: Value): string {
+function keyText(key: PlainValue): string {
   return typeof key === 'string' && !/^(-?\d|["[{]|(null|true|false)$)/.test(key) ? key : JSON.stringify(key);
 }
 

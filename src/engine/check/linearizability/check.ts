@@ -5,14 +5,14 @@
  */
 import { orderEvents, validateHistory, type History, type Operation } from '../history.ts';
 import { Allowance } from './allowance.ts';
-import { contradiction, type Anomaly, type Contradiction } from './direct/timeline.ts';
+import { contradiction, type LinearizabilityAnomaly, type Contradiction } from './direct/timeline.ts';
 import type { Model } from './model.ts';
 import { isContradictory, type Precedence } from './precedence.ts';
 import { findShortestPrefix } from './prefix.ts';
-import { LinearizationSearch, type SearchResult } from './search.ts';
+import { LinearizationSearch, type OrderSearchResult } from './search.ts';
 import { States } from './states.ts';
 import { findUnwritten } from './unwritten.ts';
-import { narrow, extractWindow, type Window } from './window.ts';
+import { narrow, extractWindow, type HistoryWindow } from './window.ts';
 
 export type Linearizability =
   /**
@@ -20,7 +20,7 @@ export type Linearizability =
    * outcome that needn't take effect are left out.
    */
   | { readonly kind: 'linearizable'; readonly orders: ReadonlyMap<string, readonly number[]> }
-  | { readonly kind: 'violated'; readonly conflict: Conflict }
+  | { readonly kind: 'violated'; readonly conflict: UnexplainedWindow }
   | { readonly kind: 'undecided'; /** Configurations explored. */ readonly configurations: number };
 
 /**
@@ -28,7 +28,7 @@ export type Linearizability =
  * window at the beginning of the history starts from the initial state. With an anomaly, it isn't a window but the few
  * operations that show the anomaly.
  */
-export interface Conflict {
+export interface UnexplainedWindow {
   readonly part: string;
   readonly from: number;
   /** The return that no order reaches. */
@@ -38,10 +38,10 @@ export interface Conflict {
   /** The operation that returns at `until`. */
   readonly culprit: number;
   /** What is wrong with the culprit's output, if that was found without a search. */
-  readonly anomaly?: Anomaly;
+  readonly anomaly?: LinearizabilityAnomaly;
 }
 
-export interface Budget {
+export interface LinearizabilityBudget {
   /** Moves of the search over all parts. Narrowing down a violation may take a few million more. */
   readonly moves: number;
   /**
@@ -52,7 +52,7 @@ export interface Budget {
   readonly bytes: number;
 }
 
-const GENEROUS: Budget = { moves: 50_000_000, bytes: 1_000_000_000 };
+const GENEROUS: LinearizabilityBudget = { moves: 50_000_000, bytes: 1_000_000_000 };
 /** Moves for each part in the first round. */
 const FIRST_TURN = 4096;
 /** The most moves for the search that locates a violation without knowledge about the order. */
@@ -67,7 +67,7 @@ const SLICE = 2048;
 export function checkLinearizability<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,
-  budget: Budget = GENEROUS,
+  budget: LinearizabilityBudget = GENEROUS,
 ): Linearizability {
   const check = new LinearizabilityCheck(model, history, budget);
   for (;;) {
@@ -78,7 +78,7 @@ export function checkLinearizability<State, Input, Output>(
 
 /** A check that can pause, so others get a turn, and can be dropped at any pause. */
 export class LinearizabilityCheck<State, Input, Output> {
-  private readonly budget: Budget;
+  private readonly budget: LinearizabilityBudget;
   private readonly forConfigurations: Allowance;
   private readonly forStates: Allowance;
   private readonly slices: Generator<number, Linearizability>;
@@ -86,7 +86,11 @@ export class LinearizabilityCheck<State, Input, Output> {
   private verdict: Linearizability | undefined;
 
   /** @throws UserError for an invalid history */
-  constructor(model: Model<State, Input, Output>, history: History<Input, Output>, budget: Budget = GENEROUS) {
+  constructor(
+    model: Model<State, Input, Output>,
+    history: History<Input, Output>,
+    budget: LinearizabilityBudget = GENEROUS,
+  ) {
     validateHistory(history);
     this.budget = budget;
     this.forConfigurations = new Allowance(budget.bytes / 2);
@@ -151,7 +155,7 @@ export class LinearizabilityCheck<State, Input, Output> {
     for (const share of shares) yield new Part(model, share, this.forConfigurations, this.forStates);
   }
 
-  private *giveTurn(part: Part<State, Input, Output>, moves: number): Generator<number, SearchResult> {
+  private *giveTurn(part: Part<State, Input, Output>, moves: number): Generator<number, OrderSearchResult> {
     for (let left = moves; ; left -= SLICE) {
       const result = part.search(SLICE);
       if (result.kind !== 'unfinished') part.release();
@@ -174,7 +178,10 @@ function idsOf({ ids }: Share<unknown, unknown>, operations: readonly number[]):
   return operations.map((operation) => ids[operation]!);
 }
 
-function conflictOf(share: Share<unknown, unknown>, { anomaly, culprit, operations }: Contradiction): Conflict {
+function conflictOf(
+  share: Share<unknown, unknown>,
+  { anomaly, culprit, operations }: Contradiction,
+): UnexplainedWindow {
   const { name, ids, history } = share;
   return {
     part: name,
@@ -228,7 +235,7 @@ class Part<State, Input, Output> {
     return this.states.isFull;
   }
 
-  search(moves: number): SearchResult {
+  search(moves: number): OrderSearchResult {
     if (this.isContradictory) return { kind: 'none', blockedAt: this.events.length - 1 };
     return this.linearization.run(moves);
   }
@@ -237,7 +244,7 @@ class Part<State, Input, Output> {
     this.linearization.release();
   }
 
-  *conflict(blockedAt: number): Generator<number, Conflict> {
+  *conflict(blockedAt: number): Generator<number, UnexplainedWindow> {
     const { name, ids, history } = this.share;
     const { first, last, operations } = yield* this.window(blockedAt);
     const culprit = -this.events[last]! - 1;
@@ -250,7 +257,7 @@ class Part<State, Input, Output> {
     };
   }
 
-  private *window(blockedAt: number): Generator<number, Window> {
+  private *window(blockedAt: number): Generator<number, HistoryWindow> {
     const { events, states, forConfigurations } = this;
     if (!this.precedence || this.precedence.pairs.length === 0)
       return yield* narrow(events, states, blockedAt, forConfigurations);

@@ -12,7 +12,7 @@ import type {
   QueueInput,
   ReadableSetInput,
   SetOutput,
-  Value,
+  ModelValue,
 } from './model-types.ts';
 import type { CompactModel } from './model.ts';
 
@@ -26,11 +26,11 @@ const NEVER_READ = -1;
 
 /** A model of a list whose states are numbers. A list is the pair of its beginning and its last element. */
 export function compactList(
-  history: History<ListInput, readonly Value[]>,
-): CompactModel<number, ListInput, readonly Value[]> {
+  history: History<ListInput, readonly ModelValue[]>,
+): CompactModel<number, ListInput, readonly ModelValue[]> {
   const numberOf = numbering();
   const pairs = new Pairs();
-  const lists = new Map<readonly Value[], number>();
+  const lists = new Map<readonly ModelValue[], number>();
   for (const { input, output } of history)
     if (input.op === 'read' && output)
       lists.set(

@@ -1,5 +1,5 @@
 import type { History } from '../history.ts';
-import type { Contradiction, Decision } from './direct/timeline.ts';
+import type { Contradiction, DirectResult } from './direct/timeline.ts';
 import type { Precedence } from './precedence.ts';
 
 /** A sequential specification: how an object behaves when operations run one at a time. */
@@ -27,14 +27,14 @@ export interface Model<State, Input, Output> {
    * The values that an operation may put into the object, and the values that its output shows were there. Reading a
    * value that nobody put in is an error.
    */
-  values?(input: Input, output: Output | undefined): Values;
+  values?(input: Input, output: Output | undefined): ValueKeys;
   /**
    * Constraints on the order of operations that follow from the outputs of a part's whole history. They make a search
    * much shorter.
    */
   precedence?(history: History<Input, Output>): Precedence;
   /** Decides the history of a part without a search; undefined if that isn't possible. */
-  decide?(history: History<Input, Output>): Decision | undefined;
+  decide?(history: History<Input, Output>): DirectResult | undefined;
   /** Looks for a contradiction in the history of a part whose search takes long. Finding none proves nothing. */
   refute?(history: History<Input, Output>): Contradiction | undefined;
   /** The same object with a compact form of its states, which is possible once the whole history of a part is known. */
@@ -47,7 +47,7 @@ export interface Model<State, Input, Output> {
 }
 
 /** Values as keys, in the format of `Model.key`, so an object's initial content counts as put in. */
-export interface Values {
+export interface ValueKeys {
   readonly put?: string;
   readonly shown?: string;
 }

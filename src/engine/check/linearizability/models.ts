@@ -5,7 +5,7 @@ import { decideAppends } from './direct/appends.ts';
 import { refuteCounter, refuteSet } from './direct/bounds.ts';
 import { decideQueue } from './direct/queue.ts';
 import { decideSet } from './direct/set.ts';
-import type { Decision } from './direct/timeline.ts';
+import type { DirectResult } from './direct/timeline.ts';
 import { inferListOrder, inferQueueOrder, inferSetOrder, inferTextOrder, splitterFor } from './inference.ts';
 import type {
   CasInput,
@@ -21,9 +21,9 @@ import type {
   SetInput,
   SetOutput,
   UnorderedQueueInput,
-  Value,
+  ModelValue,
 } from './model-types.ts';
-import type { CompactModel, Model, Values } from './model.ts';
+import type { CompactModel, Model, ValueKeys } from './model.ts';
 import { PrecedenceBuilder } from './precedence.ts';
 
 /** A read returns the last value written. The output of a write is ignored. */
@@ -53,7 +53,7 @@ export const casRegister: Model<Content, CasInput, Content> = {
   observes: ({ op }, output) => op === 'read' || (op === 'cas' && output === false),
 };
 
-function valuesOf(input: CasInput, output: Content | undefined): Values {
+function valuesOf(input: CasInput, output: Content | undefined): ValueKeys {
   if (input.op === 'read') return output === undefined ? {} : { shown: keyOf(output) };
   if (input.op === 'write') return { put: keyOf(input.value) };
   return { put: keyOf(input.value), ...(output === true && { shown: keyOf(input.expected) }) };
@@ -80,7 +80,7 @@ function writtenText(input: KeyValueInput): string | undefined {
   return input.op === 'get' ? undefined : input.value;
 }
 
-function decideText(history: History<KeyValueInput, string>): Decision | undefined {
+function decideText(history: History<KeyValueInput, string>): DirectResult | undefined {
   const values = history.map(({ input }) => writtenText(input)).filter((value) => value !== undefined);
   // No read shows an empty value.
   if (values.includes('')) return undefined;
@@ -91,7 +91,7 @@ function decideText(history: History<KeyValueInput, string>): Decision | undefin
 }
 
 /** A FIFO queue. Dequeuing from an empty queue returns null. */
-export const queue: Model<readonly Value[], QueueInput, Content> = {
+export const queue: Model<readonly ModelValue[], QueueInput, Content> = {
   name: 'first-in-first-out queue',
   initial: [],
   apply(state, input, output) {
@@ -106,7 +106,7 @@ export const queue: Model<readonly Value[], QueueInput, Content> = {
   compact: compactQueue,
 };
 
-function enqueuedValue(input: QueueInput): Value | undefined {
+function enqueuedValue(input: QueueInput): ModelValue | undefined {
   return input.op === 'enqueue' ? input.value : undefined;
 }
 
@@ -126,7 +126,7 @@ export const unorderedQueue: Model<number, UnorderedQueueInput, null> = {
   partOf: ({ value }) => keyOf(value),
 };
 
-function queuedValues(input: QueueInput, output: Content | undefined): Values {
+function queuedValues(input: QueueInput, output: Content | undefined): ValueKeys {
   if (input.op === 'enqueue') return { put: keyOf(input.value) };
   return output === undefined || output === null ? {} : { shown: keyOf(output) };
 }
@@ -173,7 +173,7 @@ export const counter: Model<number, CounterInput, number | null> = {
 };
 
 /** Lists by key, each an independent part. A read returns everything appended, in order. */
-export const listAppend: Model<readonly Value[], ListInput, readonly Value[]> = {
+export const listAppend: Model<readonly ModelValue[], ListInput, readonly ModelValue[]> = {
   name: 'list-append',
   initial: [],
   apply(state, input, output) {
@@ -188,7 +188,7 @@ export const listAppend: Model<readonly Value[], ListInput, readonly Value[]> = 
   partOf: ({ key }) => key,
 };
 
-function appendedValue(input: ListInput): Value | undefined {
+function appendedValue(input: ListInput): ModelValue | undefined {
   return input.op === 'append' ? input.value : undefined;
 }
 
@@ -293,7 +293,7 @@ function given<Output>(output: Output | undefined, expected: Output): boolean {
   return output === undefined || output === expected;
 }
 
-function sameItems(one: readonly Value[], other: readonly Value[]): boolean {
+function sameItems(one: readonly ModelValue[], other: readonly ModelValue[]): boolean {
   return one.length === other.length && one.every((item, index) => item === other[index]);
 }
 

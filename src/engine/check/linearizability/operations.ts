@@ -4,7 +4,7 @@ export const IMPOSSIBLE = -1;
 export const NONE = -1;
 
 /** The operations and the states of their object, as a search for an order needs them. Both are numbered from 0. */
-export interface Operations {
+export interface SearchedOperations {
   readonly count: number;
   /** The state after an operation, or `IMPOSSIBLE`. */
   after(state: number, operation: number): number;

@@ -3,7 +3,7 @@ import type { History } from '../history.ts';
 import type { Allowance } from './allowance.ts';
 import type { Model } from './model.ts';
 import { isContradictory } from './precedence.ts';
-import { LinearizationSearch, type SearchResult } from './search.ts';
+import { LinearizationSearch, type OrderSearchResult } from './search.ts';
 import type { States } from './states.ts';
 
 /** The most moves per search. A prefix for which they don't suffice counts as having an order. */
@@ -49,7 +49,7 @@ function* isBlocked<State, Input, Output>(
   yield events.length;
   if (precedence && isContradictory(precedence, events, history.length)) return true;
   const search = new LinearizationSearch(events, states, [states.initial], allowance, precedence);
-  let result: SearchResult = { kind: 'unfinished' };
+  let result: OrderSearchResult = { kind: 'unfinished' };
   for (let moves = 0; moves < MAX_MOVES && result.kind === 'unfinished' && !states.isFull; moves += SLICE) {
     result = search.run(SLICE);
     yield SLICE;

@@ -11,11 +11,11 @@
  */
 import type { Allowance } from './allowance.ts';
 import { Effects } from './effects.ts';
-import { IMPOSSIBLE, NONE, type Operations } from './operations.ts';
+import { IMPOSSIBLE, NONE, type SearchedOperations } from './operations.ts';
 import { Gate, type Precedence } from './precedence.ts';
 import { SeenConfigurations } from './seen.ts';
 
-export type SearchResult =
+export type OrderSearchResult =
   | {
       readonly kind: 'found';
       /** Operations in the order in which they take effect. */ readonly order: readonly number[];
@@ -27,13 +27,13 @@ export type SearchResult =
 /** Which kind of operation the search tries next, in this sequence. */
 type Phase = 'observing' | 'known' | 'unknown';
 
-const UNFINISHED: SearchResult = { kind: 'unfinished' };
+const UNFINISHED: OrderSearchResult = { kind: 'unfinished' };
 /** The head of the list of completed operations. */
 const HEAD = 0;
 
 export class LinearizationSearch {
   private readonly events: Int32Array;
-  private readonly operations: Operations;
+  private readonly operations: SearchedOperations;
   // Two circular lists in which node i + 1 is event i. Node 0 is the head of the list of completed operations, the last
   // node the head of the other list.
   private readonly next: Int32Array;
@@ -70,7 +70,7 @@ export class LinearizationSearch {
    */
   constructor(
     events: Int32Array,
-    operations: Operations,
+    operations: SearchedOperations,
     starts: readonly number[],
     allowance: Allowance,
     precedence?: Precedence,
@@ -122,7 +122,7 @@ export class LinearizationSearch {
    * Continues the search until it is decided or the budget is spent.
    * @param budget moves of the search, each a fraction of a microsecond
    */
-  run(budget: number): SearchResult {
+  run(budget: number): OrderSearchResult {
     for (let moves = 0; this.owed > 0; moves++) {
       if (moves >= budget || this.operations.isFull) return UNFINISHED;
       if (!this.move()) return { kind: 'none', blockedAt: this.furthest - 1 };

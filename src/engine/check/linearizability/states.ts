@@ -2,14 +2,14 @@
 import type { History } from '../history.ts';
 import { Allowance, GrowingArray } from './allowance.ts';
 import type { Model } from './model.ts';
-import { IMPOSSIBLE, NONE, type Operations } from './operations.ts';
+import { IMPOSSIBLE, NONE, type SearchedOperations } from './operations.ts';
 
 /** The size of a small object or a map entry. */
 const BYTES_OF_AN_OBJECT = 48;
 /** The fields of a transition: the state before it plus 1, the operation, and the state after it. */
 const TRANSITION = 3;
 
-export class States<State, Input, Output> implements Operations {
+export class States<State, Input, Output> implements SearchedOperations {
   readonly count: number;
   readonly initial: number;
   private readonly model: Model<State, Input, Output>;

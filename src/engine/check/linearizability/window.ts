@@ -4,11 +4,11 @@
  * done.
  */
 import type { Allowance } from './allowance.ts';
-import { NONE, type Operations } from './operations.ts';
+import { NONE, type SearchedOperations } from './operations.ts';
 import { LinearizationSearch } from './search.ts';
 import type { States } from './states.ts';
 
-export interface Window {
+export interface HistoryWindow {
   /** The indexes of the window's first and last event. */
   readonly first: number;
   readonly last: number;
@@ -32,7 +32,7 @@ export function* narrow(
   states: States<unknown, unknown, unknown>,
   last: number,
   allowance: Allowance,
-): Generator<number, Window> {
+): Generator<number, HistoryWindow> {
   const culprit = -events[last]! - 1;
   const latest = events.indexOf(culprit + 1);
   // Tries the most recent states first: if a window has an order, it usually has one from those.
@@ -72,7 +72,7 @@ export function* narrow(
 }
 
 /** The operations of a window, renumbered. */
-class OperationsOfWindow implements Operations {
+class OperationsOfWindow implements SearchedOperations {
   private readonly states: States<unknown, unknown, unknown>;
   private readonly ids: readonly number[];
 

@@ -8,7 +8,7 @@ import {
   findMissedGoal,
   pathOf,
   THREW,
-  type Failure,
+  type GoalFailure,
   type Path,
   type SearchGoals,
 } from './goals.ts';
@@ -27,7 +27,7 @@ export interface SearchBudget {
 }
 
 /** How much a search has covered. */
-export interface Coverage {
+export interface SearchCoverage {
   /**
    * These four fields count distinct worlds; steps that led to a world, known or new; worlds not expanded yet; steps
    * from the first world.
@@ -43,13 +43,13 @@ export interface Coverage {
 }
 
 export type SearchResult =
-  | { readonly kind: 'unfinished'; readonly coverage: Coverage }
+  | { readonly kind: 'unfinished'; readonly coverage: SearchCoverage }
   /** Every world within the bounds was checked, without a violation. */
-  | { readonly kind: 'exhausted'; readonly coverage: Coverage }
-  | ({ readonly kind: 'violated'; readonly path: Path; readonly coverage: Coverage } & Failure)
-  | { readonly kind: 'reached'; readonly path: Path; readonly coverage: Coverage }
+  | { readonly kind: 'exhausted'; readonly coverage: SearchCoverage }
+  | ({ readonly kind: 'violated'; readonly path: Path; readonly coverage: SearchCoverage } & GoalFailure)
+  | { readonly kind: 'reached'; readonly path: Path; readonly coverage: SearchCoverage }
   /** The budget ended the search. It found nothing in any world closer than `depth`. */
-  | { readonly kind: 'cut short'; readonly by: 'states' | 'depth' | 'bytes'; readonly coverage: Coverage };
+  | { readonly kind: 'cut short'; readonly by: 'states' | 'depth' | 'bytes'; readonly coverage: SearchCoverage };
 
 export class BreadthFirst<Message> {
   readonly space: Space<Message>;
@@ -89,7 +89,7 @@ export class BreadthFirst<Message> {
     this.note(this.space.initial.slice(), -1, -1, []);
   }
 
-  get coverage(): Coverage {
+  get coverage(): SearchCoverage {
     const { size } = this.worlds;
     const bytes = this.worlds.bytes + this.parents.bytes + this.ways.bytes + (this.sleep?.bytes ?? 0);
     const { nodeStates, steps } = this.space.work;
@@ -205,7 +205,7 @@ export class BreadthFirst<Message> {
     if (failure) this.violated(this.parents.at(position), this.ways.at(position), failure);
   }
 
-  private violated(parent: number, code: number, failure: Failure): void {
+  private violated(parent: number, code: number, failure: GoalFailure): void {
     if (this.ended) return;
     const path = this.pathTo(parent, code);
     // With symmetry, the failure describes a representative world, whose nodes may have other names than those at the

@@ -42,7 +42,7 @@ export interface Liveness<Message> {
   holds(world: WorldView<Message>): boolean;
 }
 
-export interface Failure {
+export interface GoalFailure {
   /** The violated invariant, or `THREW`. */
   readonly property: string;
   readonly message: string;
@@ -60,7 +60,7 @@ export const THREW = 'no-exception';
 export function findViolatedInvariant<Message>(
   invariants: readonly Invariant<Message>[] | undefined,
   world: WorldView<Message>,
-): Failure | undefined {
+): GoalFailure | undefined {
   for (const invariant of invariants ?? []) {
     const message = invariant.violation(world);
     if (message !== undefined) return { property: invariant.id, message };
@@ -73,7 +73,7 @@ export function judge<Message>(
   space: Space<Message>,
   goals: SearchGoals<Message>,
   world: Int32Array,
-): Failure | undefined {
+): GoalFailure | undefined {
   const { invariants, atRest } = goals;
   const view = space.view(world);
   return (
@@ -88,7 +88,7 @@ export function findMissedGoal<Message>(
   space: Space<Message>,
   goals: SearchGoals<Message>,
   world: Int32Array,
-): Failure | undefined {
+): GoalFailure | undefined {
   for (const { id, meaning, within, holds } of goals.leadsTo ?? []) {
     if (runFairlyUntil(space, world, within, holds) === undefined)
       return {

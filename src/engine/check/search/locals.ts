@@ -10,10 +10,10 @@ import type { NodeSpec } from '../../sim/system.ts';
 import type { Micros } from '../../sim/time.ts';
 import { canonical } from './canonical.ts';
 import type { Messages } from './messages.ts';
-import type { NodeView } from './model.ts';
+import type { WorldNode } from './model.ts';
 import { PairTable } from './tables.ts';
 
-export type Input =
+export type NodeInput =
   | { readonly kind: 'start' | 'restart' | 'crash' }
   | { readonly kind: 'message'; readonly message: number }
   | { readonly kind: 'timer'; readonly name: string }
@@ -33,7 +33,7 @@ interface Local {
    * The last input of a process that can't be captured, and the state before that input. Nothing else is known about
    * such a process's memory.
    */
-  readonly came: { readonly from: number; readonly input: Input } | null;
+  readonly came: { readonly from: number; readonly input: NodeInput } | null;
   readonly disk: DiskState;
   readonly timers: readonly SetTimer[];
 }
@@ -77,7 +77,7 @@ export class Locals<Message> {
   private readonly messages: Messages<Message>;
   private readonly isDiskWait: (timer: string) => boolean;
   private readonly locals: Local[] = [];
-  private readonly views: NodeView[] = [];
+  private readonly views: WorldNode[] = [];
   private readonly fireable: (readonly number[])[] = [];
   private readonly diskWaits: (number | undefined)[] = [];
   private readonly numbers = new Map<string, number>();
@@ -116,7 +116,7 @@ export class Locals<Message> {
     return this.locals[local]!.isUp;
   }
 
-  view(local: number): NodeView {
+  view(local: number): WorldNode {
     return this.views[local]!;
   }
 
@@ -197,7 +197,7 @@ export class Locals<Message> {
     };
   }
 
-  private take(local: number, code: number, input: () => Input): Transition {
+  private take(local: number, code: number, input: () => NodeInput): Transition {
     const known = this.taken.get(local, code);
     if (known >= 0) return this.transitions[known]!;
     const transition = this.run(local, input());
@@ -206,7 +206,7 @@ export class Locals<Message> {
     return transition;
   }
 
-  private run(from: number, input: Input): Transition {
+  private run(from: number, input: NodeInput): Transition {
     const before = this.locals[from]!;
     const rig = this.rigAt(from);
     this.rigs[before.node] = undefined;
@@ -243,7 +243,7 @@ export class Locals<Message> {
    */
   private rerun(local: number, last: { readonly rig: Rig<Message>; readonly local: number } | undefined): Rig<Message> {
     const { node, disk, timers } = this.locals[local]!;
-    const inputs: Input[] = [];
+    const inputs: NodeInput[] = [];
     let at = local;
     for (let { came } = this.locals[at]!; came && at !== last?.local; { came } = this.locals[at]!) {
       inputs.push(came.input);
@@ -380,7 +380,7 @@ class Rig<Message> implements Context<Message, unknown> {
     return sent;
   }
 
-  give(input: Input): void {
+  give(input: NodeInput): void {
     this.random.restore(SAME_CHANCE);
     switch (input.kind) {
       case 'crash':

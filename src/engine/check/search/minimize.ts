@@ -1,13 +1,13 @@
 /** Shortens a path to a failure by leaving out steps that the failure doesn't need. */
 import { shrink } from '../shrink.ts';
 import { canonical } from './canonical.ts';
-import { judge, pathOf, THREW, type Failure, type Path, type SearchGoals } from './goals.ts';
+import { judge, pathOf, THREW, type GoalFailure, type Path, type SearchGoals } from './goals.ts';
 import type { Space } from './space.ts';
 import { IntegerList } from './tables.ts';
 
 export interface Minimized {
   readonly path: Path;
-  readonly failure: Failure;
+  readonly failure: GoalFailure;
   readonly tries: number;
   /** Whether every remaining step is needed; false if the budget ended the search. */
   readonly isMinimal: boolean;
@@ -21,7 +21,7 @@ export function minimize<Message>(
   space: Space<Message>,
   goals: SearchGoals<Message>,
   path: Path,
-  failure: Failure,
+  failure: GoalFailure,
   budget = 20_000,
 ): Minimized {
   const standIns = new StandIns(space);
@@ -46,7 +46,7 @@ export function follow<Message>(
   goals: SearchGoals<Message>,
   codes: readonly number[],
   standIns?: StandIns<Message>,
-): { readonly failure: Failure; readonly taken: readonly number[] } | undefined {
+): { readonly failure: GoalFailure; readonly taken: readonly number[] } | undefined {
   const open = new IntegerList();
   const taken: number[] = [];
   let world = space.initial.slice();

@@ -83,7 +83,7 @@ export interface SentMessage<Message> {
 }
 
 /** A read-only view of a node in a world. */
-export interface NodeView {
+export interface WorldNode {
   readonly id: NodeId;
   readonly name: string;
   readonly isUp: boolean;
@@ -96,7 +96,7 @@ export interface NodeView {
 
 /** A read-only view of a world, for invariants and goals. */
 export interface WorldView<Message> {
-  readonly nodes: readonly NodeView[];
+  readonly nodes: readonly WorldNode[];
   /** The messages in the network; for a set, every message ever sent. */
   readonly messages: readonly SentMessage<Message>[];
 }

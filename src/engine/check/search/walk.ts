@@ -4,12 +4,12 @@
  * afterwards.
  */
 import { Random } from '../../sim/random.ts';
-import { judge, pathOf, THREW, type Failure, type Path, type SearchGoals } from './goals.ts';
+import { judge, pathOf, THREW, type GoalFailure, type Path, type SearchGoals } from './goals.ts';
 import type { SearchModel } from './model.ts';
 import { Space } from './space.ts';
 import { IntegerList } from './tables.ts';
 
-export interface WalkOptions {
+export interface RandomWalkOptions {
   readonly seed: number;
   /** The steps after which a walk starts over from the first world. */
   readonly length: number;
@@ -29,12 +29,17 @@ export interface WalkOptions {
 
 export type WalkResult =
   | { readonly kind: 'unfinished' | 'not found'; readonly walks: number; readonly choices: number }
-  | ({ readonly kind: 'violated'; readonly path: Path; readonly walks: number; readonly choices: number } & Failure);
+  | ({
+      readonly kind: 'violated';
+      readonly path: Path;
+      readonly walks: number;
+      readonly choices: number;
+    } & GoalFailure);
 
 export class Walk<Message> {
   readonly space: Space<Message>;
   private readonly goals: SearchGoals<Message>;
-  private readonly options: WalkOptions;
+  private readonly options: RandomWalkOptions;
   private readonly random: Random;
   private readonly open = new IntegerList();
   private readonly putOff = new IntegerList();
@@ -45,7 +50,7 @@ export class Walk<Message> {
   private choices = 0;
   private ended: WalkResult | undefined;
 
-  constructor(model: SearchModel<Message>, goals: SearchGoals<Message>, options: WalkOptions) {
+  constructor(model: SearchModel<Message>, goals: SearchGoals<Message>, options: RandomWalkOptions) {
     this.space = new Space(model);
     this.goals = goals;
     this.options = options;
@@ -77,7 +82,7 @@ export class Walk<Message> {
   }
 
   /** Takes a choice that changes something. If there is none, or the walk is long enough, a new walk starts. */
-  private takeOne(): Failure | undefined {
+  private takeOne(): GoalFailure | undefined {
     const { space, open, putOff, codes, world, goals } = this;
     open.clear();
     putOff.clear();

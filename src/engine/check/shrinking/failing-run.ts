@@ -7,11 +7,11 @@ import type { System } from '../../sim/system.ts';
 import type { Micros } from '../../sim/time.ts';
 import type { Monitor, Violation } from '../monitor.ts';
 import { THREW } from '../search/goals.ts';
-import { MessageNames, namesMessages, scheduleFor, scriptOf, toPlainSchedule, type Script } from './script.ts';
+import { MessageNames, namesMessages, scheduleFor, scriptOf, toPlainSchedule, type ActionScript } from './script.ts';
 import type { Sliced } from './shrinker.ts';
 
 /** How to build a run from parameters, which are plain data, and how to simplify them. */
-export interface Subject<Parameters, Message> {
+export interface ShrinkSubject<Parameters, Message> {
   /**
    * Builds the system.
    * @throws UserError for invalid parameters, which are then not tried
@@ -31,7 +31,7 @@ export interface Subject<Parameters, Message> {
 export interface RunCase<Parameters> {
   readonly parameters: Parameters;
   readonly seed: number;
-  readonly script: Script;
+  readonly script: ActionScript;
   /** The time by which the failure has to occur. */
   readonly until: Micros;
 }
@@ -49,7 +49,7 @@ const SLICE = 200;
 
 /** Runs a case until it violates the property. Other violations are ignored. */
 export function* judgeRun<Parameters, Message>(
-  subject: Subject<Parameters, Message>,
+  subject: ShrinkSubject<Parameters, Message>,
   { parameters, seed, script, until }: RunCase<Parameters>,
   property: string,
 ): Sliced<RunFailure | undefined> {
@@ -98,7 +98,7 @@ export function* scriptOfRun<Message>(
   seed: number,
   schedule: Schedule,
   until: Micros,
-): Sliced<Script> {
+): Sliced<ActionScript> {
   const names = new MessageNames();
   if (namesMessages(schedule)) {
     const simulator = new Simulator({ system, seed, schedule, trace: names });

@@ -1,9 +1,9 @@
 /** Ways to simplify a failing run: fewer events, fewer nodes, simpler conditions, less time. */
 import { MILLISECOND, type Micros } from '../../sim/time.ts';
 import { reduce } from '../shrink.ts';
-import type { RunCase, RunFailure, Subject } from './failing-run.ts';
+import type { RunCase, RunFailure, ShrinkSubject } from './failing-run.ts';
 import { removable } from './repairs.ts';
-import type { Script, ScriptItem } from './script.ts';
+import type { ActionScript, ScriptItem } from './script.ts';
 import type { Pass } from './shrinker.ts';
 import { weakerActions } from './weaker.ts';
 import { renameScript, withoutNode } from './without-node.ts';
@@ -20,7 +20,7 @@ const PLAIN_SEEDS = 4;
  * @param keepsRepairs whether a repair may only be removed with its fault
  */
 export function runPasses<Parameters, Message>(
-  subject: Subject<Parameters, Message>,
+  subject: ShrinkSubject<Parameters, Message>,
   keepsRepairs = false,
 ): readonly RunPass<Parameters>[] {
   const luck = [fewerItems<Parameters>(keepsRepairs), fewerNodes(subject), simplerParameters(subject)].map((pass) =>
@@ -85,7 +85,7 @@ function plainTimes<Parameters>(): RunPass<Parameters> {
   };
 }
 
-function hangs(script: Script): boolean {
+function hangs(script: ActionScript): boolean {
   return script.some(({ after }) => after !== undefined);
 }
 
@@ -93,7 +93,7 @@ function freed(item: ScriptItem, delay: Micros): ScriptItem {
   return item.after === undefined ? item : { at: item.at + delay, action: item.action };
 }
 
-function isInOrder(script: Script): boolean {
+function isInOrder(script: ActionScript): boolean {
   return script.every(({ at }, index) => index === 0 || script[index - 1]!.at <= at);
 }
 
@@ -114,7 +114,7 @@ function fewerNodes<Parameters, Message>({
   build,
   without,
   renamed = (command) => command,
-}: Subject<Parameters, Message>): RunPass<Parameters> {
+}: ShrinkSubject<Parameters, Message>): RunPass<Parameters> {
   return {
     name: 'nodes',
     *propose(start) {
@@ -130,7 +130,7 @@ function fewerNodes<Parameters, Message>({
   };
 }
 
-function simplerParameters<Parameters, Message>({ simpler }: Subject<Parameters, Message>): RunPass<Parameters> {
+function simplerParameters<Parameters, Message>({ simpler }: ShrinkSubject<Parameters, Message>): RunPass<Parameters> {
   return {
     name: 'parameters',
     *propose(start) {
@@ -188,7 +188,9 @@ function lessTime<Parameters>(): RunPass<Parameters> {
     *propose(start, failure) {
       let present = start;
       let end = failure.at;
-      const attempt = function* (script: Script): Generator<RunCase<Parameters>, boolean, RunFailure | undefined> {
+      const attempt = function* (
+        script: ActionScript,
+      ): Generator<RunCase<Parameters>, boolean, RunFailure | undefined> {
         const candidate = { ...present, script, until: end };
         const found = yield candidate;
         if (!found) return false;
@@ -213,7 +215,7 @@ function lessTime<Parameters>(): RunPass<Parameters> {
 /**
  * Moves an item and everything after it forward by a fraction of the gap before it: all of it, half of it, and so on.
  */
-function* proposeEarlierTimes(script: Script, index: number): Generator<Script> {
+function* proposeEarlierTimes(script: ActionScript, index: number): Generator<ActionScript> {
   const { at } = script[index]!;
   for (let gap = at - (script[index - 1]?.at ?? 0); gap >= MILLISECOND; gap = Math.floor(gap / 2)) {
     yield script.map((item, each) => (each < index ? item : { ...item, at: item.at - gap }));
@@ -221,7 +223,7 @@ function* proposeEarlierTimes(script: Script, index: number): Generator<Script> 
 }
 
 /** Moves a single item to a rounder time, the roundest first, but not ahead of the item before it. */
-function* proposeRounderTimes(script: Script, index: number): Generator<Script> {
+function* proposeRounderTimes(script: ActionScript, index: number): Generator<ActionScript> {
   const item = script[index]!;
   const earliest = script[index - 1]?.at ?? 0;
   for (const unit of [100 * MILLISECOND, 10 * MILLISECOND, MILLISECOND]) {

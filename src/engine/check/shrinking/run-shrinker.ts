@@ -1,11 +1,11 @@
 /** Shrinks a failing run: its events, its nodes, its duration and its unusual parameters. */
 import type { Schedule } from '../../sim/schedule.ts';
 import type { Micros } from '../../sim/time.ts';
-import { judgeRun, scriptOfRun, type RunCase, type RunFailure, type Subject } from './failing-run.ts';
+import { judgeRun, scriptOfRun, type RunCase, type RunFailure, type ShrinkSubject } from './failing-run.ts';
 import { runPasses } from './run-passes.ts';
 import { Shrinker, type Simplest, type Sliced } from './shrinker.ts';
 
-export interface FailingRun<Parameters> {
+export interface FailingInput<Parameters> {
   readonly parameters: Parameters;
   readonly seed: number;
   readonly schedule: Schedule;
@@ -55,7 +55,7 @@ export interface RunShrinkProgress {
 type Shrinking<Parameters> = Shrinker<RunCase<Parameters>, RunFailure>;
 
 export class RunShrinker<Parameters, Message> {
-  private readonly subject: Subject<Parameters, Message>;
+  private readonly subject: ShrinkSubject<Parameters, Message>;
   private readonly naming: Sliced<RunCase<Parameters>>;
   private readonly property: string;
   private readonly budget: number;
@@ -67,8 +67,8 @@ export class RunShrinker<Parameters, Message> {
    * @throws UserError for an invalid run
    */
   constructor(
-    subject: Subject<Parameters, Message>,
-    { parameters, seed, schedule, property, until }: FailingRun<Parameters>,
+    subject: ShrinkSubject<Parameters, Message>,
+    { parameters, seed, schedule, property, until }: FailingInput<Parameters>,
     budget = 5_000,
   ) {
     this.subject = subject;

@@ -2,7 +2,7 @@
  * A schedule from which anything can be removed. A schedule names a message by the number of the event that sent it,
  * and with one crash less, that number means another message. A script names a message by its content.
  */
-import { EVENT_CODES, type Envelope, type EventId, type Recorder } from '../../sim/trace.ts';
+import { EVENT_CODES, type Envelope, type EventId, type TraceRecorder } from '../../sim/trace.ts';
 import type { NodeId } from '../../sim/process.ts';
 import type { Action, Schedule } from '../../sim/schedule.ts';
 import type { Micros } from '../../sim/time.ts';
@@ -33,13 +33,13 @@ export interface ScriptItem {
 }
 
 /** The actions of a run, in the order in which they happen. */
-export type Script = readonly ScriptItem[];
+export type ActionScript = readonly ScriptItem[];
 
 /** An event that no run has, so the action that names it is skipped. */
 const NEVER: EventId = -1;
 
 /** Tracks the messages of a run in progress. */
-export class MessageNames implements Recorder {
+export class MessageNames implements TraceRecorder {
   private readonly names: (MessageName | undefined)[] = [];
   private readonly ids = new Map<string, EventId[]>();
 
@@ -78,7 +78,7 @@ function keyOf({ from, to, content }: Pick<MessageName, 'from' | 'to' | 'content
  * Turns a schedule into a script, which refers to messages by name.
  * @param names from the finished run of this schedule. Actions on messages that the run doesn't have are left out
  */
-export function scriptOf(schedule: Schedule, names: MessageNames): Script {
+export function scriptOf(schedule: Schedule, names: MessageNames): ActionScript {
   return schedule.flatMap(({ action, ...when }): ScriptItem[] => {
     if (!('message' in action)) return [{ ...when, action }];
     const message = names.name(action.message);
@@ -90,7 +90,7 @@ export function scriptOf(schedule: Schedule, names: MessageNames): Script {
  * A schedule that looks up its messages when their turn comes, because only then are their event numbers known.
  * @param names of the run that uses the schedule, filled during the run
  */
-export function scheduleFor(script: Script, names: MessageNames): Schedule {
+export function scheduleFor(script: ActionScript, names: MessageNames): Schedule {
   return script.map(({ action, ...when }) => {
     if (!isOnMessage(action)) return { ...when, action };
     return {
@@ -107,7 +107,7 @@ export function toPlainSchedule(schedule: Schedule): Schedule {
   return schedule.map((item) => ({ ...item }));
 }
 
-export function namesMessages(script: Schedule | Script): boolean {
+export function namesMessages(script: Schedule | ActionScript): boolean {
   return script.some(({ action }) => 'message' in action);
 }
 

@@ -20,7 +20,7 @@ export interface Pass<Case, Failure> {
 }
 
 /** A function that says how a case fails; undefined if it doesn't fail for the expected reason. */
-export type Judge<Case, Failure> = (candidate: Case) => Sliced<Failure | undefined>;
+export type ShrinkJudge<Case, Failure> = (candidate: Case) => Sliced<Failure | undefined>;
 
 export interface Simplest<Case, Failure> {
   readonly simplest: Case;
@@ -46,7 +46,7 @@ export class Shrinker<Case, Failure> {
   pass: string | undefined;
   private readonly budget: number;
   private readonly passes: readonly Pass<Case, Failure>[];
-  private readonly judge: Judge<Case, Failure>;
+  private readonly judge: ShrinkJudge<Case, Failure>;
   private readonly work: Sliced<ShrinkResult<Case, Failure>>;
   private readonly taken = new Map<string, number>();
   private best: Simplest<Case, Failure> | undefined;
@@ -55,7 +55,7 @@ export class Shrinker<Case, Failure> {
   private known = new Map<string, Failure | undefined>();
 
   /** @param budget the most tries */
-  constructor(first: Case, passes: readonly Pass<Case, Failure>[], judge: Judge<Case, Failure>, budget = 10_000) {
+  constructor(first: Case, passes: readonly Pass<Case, Failure>[], judge: ShrinkJudge<Case, Failure>, budget = 10_000) {
     this.passes = passes;
     this.judge = judge;
     this.budget = budget;

@@ -1,6 +1,6 @@
 /** Adapts a script to a system with one node less. */
 import type { NodeId } from '../../sim/process.ts';
-import type { Script, ScriptAction } from './script.ts';
+import type { ActionScript, ScriptAction } from './script.ts';
 
 export type Rename = (node: NodeId) => NodeId | undefined;
 
@@ -14,10 +14,10 @@ export function withoutNode(gone: NodeId): Rename {
  * @param renamed renumbers the nodes in a command; undefined if it names the removed one
  */
 export function renameScript(
-  script: Script,
+  script: ActionScript,
   rename: Rename,
   renamed: (command: string, rename: Rename) => string | undefined,
-): Script {
+): ActionScript {
   return script.flatMap((item) => {
     const action = renameAction(item.action, rename, renamed);
     return action ? [{ ...item, action }] : [];

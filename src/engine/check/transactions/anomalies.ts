@@ -2,7 +2,7 @@
  * The anomalies in a history of transactions. The names come from Adya ("Weak Consistency", 1999) and Elle (Kingsbury
  * and Alvaro, VLDB 2020); lost update and write skew from Berenson et al. (SIGMOD 1995).
  */
-import type { Key, Read, Value } from './history.ts';
+import type { Key, Read, WrittenValue } from './history.ts';
 
 /** Cycles of dependencies between transactions, the worst first. */
 export type CycleName =
@@ -80,11 +80,11 @@ interface Evidence {
   /** The indexes of the two operations within their transactions. */
   readonly operations: readonly [from: number, to: number];
   /** The values that these operations wrote or read. */
-  readonly values: readonly [from: Content, to: Content];
+  readonly values: readonly [from: AccessedValue, to: AccessedValue];
 }
 
 /** A value that was written, or the result of a read. */
-export type Content = Value | Exclude<Read['value'], undefined>;
+export type AccessedValue = WrittenValue | Exclude<Read['value'], undefined>;
 
 export interface Anomaly {
   /** The most specific name that fits. */

@@ -1,5 +1,5 @@
 /** The budget of a search, in steps along an edge. */
-export class Budget {
+export class EdgeBudget {
   private readonly steps: number;
   private used = 0;
 

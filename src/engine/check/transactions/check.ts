@@ -6,13 +6,13 @@
  * writes, that isn't a proof.
  */
 import type { Anomaly, AnomalyName, FamilyName } from './anomalies.ts';
-import { Budget } from './budget.ts';
+import { EdgeBudget } from './budget.ts';
 import { Findings } from './findings.ts';
 import { GraphBuilder } from './graph.ts';
-import { validateTransactions, type Key, type TransactionHistory, type Value } from './history.ts';
+import { validateTransactions, type Key, type TransactionHistory, type WrittenValue } from './history.ts';
 import { huntCycles } from './hunt.ts';
 import { indexKeys } from './keys.ts';
-import { isAtLeast, LEVEL_NAMES, LEVELS, strongestOf, type Level, type LevelOrder } from './levels.ts';
+import { isAtLeast, LEVEL_NAMES, LEVELS, strongestOf, type IsolationLevel, type LevelOrder } from './levels.ts';
 import { relateList } from './lists.ts';
 import { assumeCommittedIfRead, observeReads } from './observe.ts';
 import { relateProcesses, relateRealTime } from './orders.ts';
@@ -27,7 +27,7 @@ export interface TransactionCheckOptions {
   /** The assumption about each single register; none by default. */
   readonly registers?: RegisterAssumption;
   /** The initial values of registers. Keys that aren't listed start empty. */
-  readonly initialValues?: ReadonlyMap<Key, Value>;
+  readonly initialValues?: ReadonlyMap<Key, WrittenValue>;
   /** How many steps along dependencies the search for cycles may take. */
   readonly steps?: number;
   /** The most witnesses to return for each anomaly. */
@@ -45,12 +45,12 @@ export interface TransactionVerdict {
   /** Everything that was found, under its specific and its general names. */
   readonly names: readonly (AnomalyName | FamilyName)[];
   /** Each judged level is in one of these three lists, weaker levels first. */
-  readonly ruledOut: readonly Level[];
-  readonly allowed: readonly Level[];
+  readonly ruledOut: readonly IsolationLevel[];
+  readonly allowed: readonly IsolationLevel[];
   /** Levels for which the budget didn't suffice. */
-  readonly undecided: readonly Level[];
+  readonly undecided: readonly IsolationLevel[];
   /** The allowed levels that no other allowed level implies. */
-  readonly strongest: readonly Level[];
+  readonly strongest: readonly IsolationLevel[];
   /** The coverage: transactions that count as committed, and steps along dependencies. */
   readonly covered: { readonly transactions: number; readonly steps: number };
 }
@@ -70,7 +70,7 @@ export function checkTransactions(
     processOrder = true,
     realTimeOrder = true,
     registers = 'none',
-    initialValues = new Map<Key, Value>(),
+    initialValues = new Map<Key, WrittenValue>(),
     steps = GENEROUS_STEPS,
     witnesses = MAX_WITNESSES,
   } = options;
@@ -79,7 +79,7 @@ export function checkTransactions(
   const statuses = new CommitStatuses(history.map(({ status }) => status));
   const findings = new Findings(statuses, witnesses);
   const graph = new GraphBuilder(history.length);
-  const budget = new Budget(steps);
+  const budget = new EdgeBudget(steps);
   const orders: readonly LevelOrder[] = [
     'none',
     ...(processOrder ? (['process'] as const) : []),
@@ -101,7 +101,7 @@ export function checkTransactions(
 function verdictOf(
   findings: Findings,
   orders: readonly LevelOrder[],
-  open: readonly Level[],
+  open: readonly IsolationLevel[],
   covered: TransactionVerdict['covered'],
 ): TransactionVerdict {
   const judged = LEVEL_NAMES.filter((level) => orders.includes(LEVELS[level].order));

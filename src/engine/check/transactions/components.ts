@@ -1,5 +1,5 @@
 /** Strongly connected components (Tarjan 1972): every cycle lies within one of them. */
-import { follow, NOWHERE, type Graph, type Walk, type WalkState } from './graph.ts';
+import { follow, NOWHERE, type DependencyGraph, type Walk, type WalkState } from './graph.ts';
 
 export interface Components {
   readonly walk: Walk;
@@ -10,7 +10,11 @@ export interface Components {
 }
 
 /** The most steps that finding the components can take. */
-export function costOfComponents({ vertices, first, target }: Graph, walk: Walk, within?: Components): number {
+export function costOfComponents(
+  { vertices, first, target }: DependencyGraph,
+  walk: Walk,
+  within?: Components,
+): number {
   const edges = within?.members.reduce(
     (sum, states) => states.reduce((more, state) => more + first[(state >> 1) + 1]! - first[state >> 1]! + 1, sum),
     0,
@@ -22,12 +26,12 @@ export function costOfComponents({ vertices, first, target }: Graph, walk: Walk,
  * The strongly connected components of a graph.
  * @param within known components to search in, from a walk that allows at least as much as this one
  */
-export function findComponents(graph: Graph, walk: Walk, within?: Components): Components {
+export function findComponents(graph: DependencyGraph, walk: Walk, within?: Components): Components {
   return new Tarjan(graph, walk, within).run();
 }
 
 class Tarjan {
-  private readonly graph: Graph;
+  private readonly graph: DependencyGraph;
   private readonly walk: Walk;
   private readonly within: Components | undefined;
   private readonly of: Int32Array;
@@ -45,7 +49,7 @@ class Tarjan {
   private depth = 0;
   private clock = 0;
 
-  constructor(graph: Graph, walk: Walk, within: Components | undefined) {
+  constructor(graph: DependencyGraph, walk: Walk, within: Components | undefined) {
     const states = 2 * graph.vertices;
     this.graph = graph;
     this.walk = walk;

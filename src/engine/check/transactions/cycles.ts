@@ -1,10 +1,10 @@
 /** Finds the shortest cycle of a kind within a strongly connected component. */
-import type { Budget } from './budget.ts';
+import type { EdgeBudget } from './budget.ts';
 import type { Components } from './components.ts';
-import { follow, NOWHERE, type Graph, type WalkState } from './graph.ts';
+import { follow, NOWHERE, type DependencyGraph, type WalkState } from './graph.ts';
 
 /** One dependency of a cycle, no matter how many relays it passes through. */
-export interface Link {
+export interface CycleLink {
   readonly from: number;
   readonly to: number;
   readonly kind: number;
@@ -24,7 +24,7 @@ export interface Sought {
 }
 
 export type CycleResult =
-  | { readonly kind: 'found'; readonly links: readonly Link[]; readonly isShortest: boolean }
+  | { readonly kind: 'found'; readonly links: readonly CycleLink[]; readonly isShortest: boolean }
   | { readonly kind: 'none' }
   | { readonly kind: 'unfinished' };
 
@@ -57,8 +57,8 @@ class Queue {
 }
 
 export class CycleSearch {
-  private readonly graph: Graph;
-  private readonly budget: Budget;
+  private readonly graph: DependencyGraph;
+  private readonly budget: EdgeBudget;
   /** The last search that reached each state, the state before it, and the edge between them. */
   private readonly seen: Int32Array;
   private readonly before: Int32Array;
@@ -73,7 +73,7 @@ export class CycleSearch {
   /** Whether the last search left out cycles because of their length. */
   private wasCutShort = false;
 
-  constructor(graph: Graph, budget: Budget) {
+  constructor(graph: DependencyGraph, budget: EdgeBudget) {
     const states = 2 * graph.vertices;
     this.graph = graph;
     this.budget = budget;
@@ -97,7 +97,7 @@ export class CycleSearch {
     const stopAt = this.budget.spent + this.budget.remaining / 2;
     const all = members.filter((state) => this.canBegin(components, state, sought));
     let open: Iterable<number> = all;
-    let best: Link[] | undefined;
+    let best: CycleLink[] | undefined;
     for (let bound = 2; ; bound *= 2) {
       const still: number[] = [];
       for (const start of open) {
@@ -142,7 +142,12 @@ export class CycleSearch {
   }
 
   /** Breadth-first search for a shortest cycle through `start` with at most `bound` dependencies. */
-  private search(components: Components, start: WalkState, { first, rest }: Sought, bound: number): Link[] | undefined {
+  private search(
+    components: Components,
+    start: WalkState,
+    { first, rest }: Sought,
+    bound: number,
+  ): CycleLink[] | undefined {
     const { transactions } = this.graph;
     this.searches++;
     this.wasCutShort = false;
@@ -185,7 +190,7 @@ export class CycleSearch {
     kinds: number,
     length: number,
     into: Queue,
-  ): Link[] | undefined {
+  ): CycleLink[] | undefined {
     const { graph, seen, returns, searches } = this;
     const vertex = state >> 1;
     const last = graph.first[vertex + 1]!;
@@ -219,9 +224,9 @@ export class CycleSearch {
   }
 
   /** The dependencies from `start` to `state`, then through `edge` back to `start`, ending with `lastEdge`. */
-  private linksTo(start: WalkState, state: WalkState, edge: number, lastEdge: number): Link[] {
+  private linksTo(start: WalkState, state: WalkState, edge: number, lastEdge: number): CycleLink[] {
     const { graph } = this;
-    const links: Link[] = [];
+    const links: CycleLink[] = [];
     let to = start >> 1;
     let arrival = lastEdge;
     for (let at = state, by = edge; ; by = this.via[at]!, at = this.before[at]!) {

@@ -7,7 +7,7 @@ import {
   type Dependency,
   type FamilyName,
 } from './anomalies.ts';
-import { RULED_OUT_BY, type Level } from './levels.ts';
+import { RULED_OUT_BY, type IsolationLevel } from './levels.ts';
 import type { CommitStatuses } from './commit-statuses.ts';
 
 export interface Witness {
@@ -23,7 +23,7 @@ export class Findings {
   private readonly anomalies = new Map<AnomalyName, Anomaly[]>();
   private readonly found = new Map<AnomalyName, number>();
   private readonly known = new Set<string>();
-  private readonly ruledOut = new Set<Level>();
+  private readonly ruledOut = new Set<IsolationLevel>();
 
   /** @param most how many witnesses to keep for each anomaly */
   constructor(statuses: CommitStatuses, most: number) {
@@ -51,7 +51,7 @@ export class Findings {
     this.found.set(name, (this.found.get(name) ?? 0) + 1);
   }
 
-  isRuledOut(level: Level): boolean {
+  isRuledOut(level: IsolationLevel): boolean {
     return this.ruledOut.has(level);
   }
 

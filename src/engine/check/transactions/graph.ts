@@ -17,7 +17,7 @@ export const REAL_TIME = 32;
 export const NO_OPERATION = -1;
 
 /** Edges sorted by source: those of vertex `v` are at `first[v]` up to, but not including, `first[v + 1]`. */
-export interface Graph {
+export interface DependencyGraph {
   /** Vertices below this number are transactions; the others are relays. */
   readonly transactions: number;
   readonly vertices: number;
@@ -58,7 +58,7 @@ export class GraphBuilder {
     this.toOperation[edge] = toOperation;
   }
 
-  build(): Graph {
+  build(): DependencyGraph {
     const { count, source, vertices } = this;
     const first = new Int32Array(vertices + 1);
     for (let edge = 0; edge < count; edge++) first[source[edge]! + 1]!++;
@@ -109,7 +109,7 @@ export type WalkState = number;
 export const NOWHERE = -1;
 
 /** The state that an edge leads to, or `NOWHERE` if the walk may not take it. */
-export function follow(graph: Graph, walk: Walk, state: WalkState, edge: number): WalkState {
+export function follow(graph: DependencyGraph, walk: Walk, state: WalkState, edge: number): WalkState {
   const vertex = state >> 1;
   const next = graph.target[edge]! << 1;
   if (vertex >= graph.transactions) return next | (state & 1);

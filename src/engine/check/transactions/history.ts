@@ -7,18 +7,18 @@ import { UserError } from '../../../shared/util/user-error.ts';
 
 /** A key in a history of transactions. The number 1 and the text "1" are different keys and different values. */
 export type Key = string | number;
-export type Value = string | number;
+export type WrittenValue = string | number;
 
 interface Append {
   readonly op: 'append';
   readonly key: Key;
-  readonly value: Value;
+  readonly value: WrittenValue;
 }
 
 interface Write {
   readonly op: 'write';
   readonly key: Key;
-  readonly value: Value;
+  readonly value: WrittenValue;
 }
 
 export interface Read {
@@ -28,7 +28,7 @@ export interface Read {
    * The result: a list with its values in order, or a register's value. Null if nothing was there yet; an empty list
    * means the same. Undefined if the result is unknown, as in a transaction that failed or timed out.
    */
-  readonly value: readonly Value[] | Value | null | undefined;
+  readonly value: readonly WrittenValue[] | WrittenValue | null | undefined;
 }
 
 export type MicroOperation = Append | Write | Read;

@@ -3,13 +3,13 @@
  * for G-single. Each component with a cycle reports its shortest.
  */
 import type { AnomalyName, CycleName, OrderedCycleName } from './anomalies.ts';
-import type { Budget } from './budget.ts';
+import type { EdgeBudget } from './budget.ts';
 import { findComponents, costOfComponents, type Components } from './components.ts';
-import { CycleSearch, type CycleResult, type Link, type Sought } from './cycles.ts';
+import { CycleSearch, type CycleResult, type CycleLink, type Sought } from './cycles.ts';
 import type { Findings } from './findings.ts';
-import { DOUBTFUL_WW, NOWHERE, PROCESS, REAL_TIME, RW, WR, WW, type Graph, type Walk } from './graph.ts';
+import { DOUBTFUL_WW, NOWHERE, PROCESS, REAL_TIME, RW, WR, WW, type DependencyGraph, type Walk } from './graph.ts';
 import type { TransactionHistory } from './history.ts';
-import type { Level, LevelOrder } from './levels.ts';
+import type { IsolationLevel, LevelOrder } from './levels.ts';
 import { describeCycle, describeLink } from './words.ts';
 
 const WRITES = WW | DOUBTFUL_WW;
@@ -21,7 +21,12 @@ interface Stage {
   readonly order: LevelOrder;
   /** The kinds of edges that the order adds. */
   readonly kinds: number;
-  readonly levels: readonly [writes: Level, reads: Level, snapshots: Level, serial: Level];
+  readonly levels: readonly [
+    writes: IsolationLevel,
+    reads: IsolationLevel,
+    snapshots: IsolationLevel,
+    serial: IsolationLevel,
+  ];
 }
 
 const STAGES: readonly Stage[] = [
@@ -51,11 +56,11 @@ const STAGES: readonly Stage[] = [
  */
 export function huntCycles(
   history: TransactionHistory,
-  graph: Graph,
+  graph: DependencyGraph,
   orders: readonly LevelOrder[],
   findings: Findings,
-  budget: Budget,
-): readonly Level[] {
+  budget: EdgeBudget,
+): readonly IsolationLevel[] {
   const hunt = new Hunt(history, graph, findings, budget);
   for (const stage of STAGES) if (orders.includes(stage.order)) hunt.search(stage);
   return hunt.undecided;
@@ -63,16 +68,16 @@ export function huntCycles(
 
 class Hunt {
   /** Levels that this search couldn't decide. Other findings may still rule them out. */
-  readonly undecided: Level[] = [];
+  readonly undecided: IsolationLevel[] = [];
   private readonly history: TransactionHistory;
-  private readonly graph: Graph;
+  private readonly graph: DependencyGraph;
   private readonly findings: Findings;
-  private readonly budget: Budget;
+  private readonly budget: EdgeBudget;
   private readonly cycles: CycleSearch;
   /** The components that contain every possible cycle. */
   private readonly everything: Components | undefined;
 
-  constructor(history: TransactionHistory, graph: Graph, findings: Findings, budget: Budget) {
+  constructor(history: TransactionHistory, graph: DependencyGraph, findings: Findings, budget: EdgeBudget) {
     this.history = history;
     this.graph = graph;
     this.findings = findings;
@@ -130,7 +135,7 @@ class Hunt {
     this.searchIfOpen(serial, { kinds: ALL | kinds, separated: false }, kinds);
   }
 
-  private searchIfOpen(level: Level, walk: Walk, first: number): void {
+  private searchIfOpen(level: IsolationLevel, walk: Walk, first: number): void {
     if (this.findings.isRuledOut(level)) return;
     const components = this.components(walk, level);
     if (components) this.reportEach(components, { first, rest: walk.kinds, isCertain: true });
@@ -169,7 +174,7 @@ class Hunt {
    * @param level the weakest level that cycles of this walk can rule out
    * @returns undefined if the budget doesn't suffice; the level is then undecided
    */
-  private components(walk: Walk, level?: Level): Components | undefined {
+  private components(walk: Walk, level?: IsolationLevel): Components | undefined {
     const cost = costOfComponents(this.graph, walk, this.everything);
     if (cost > this.budget.remaining) {
       if (level) this.undecided.push(level);
@@ -187,14 +192,14 @@ function isAnyIn(states: Int32Array, components: Components | undefined): boolea
   );
 }
 
-function nameOfCycle(links: readonly Link[], history: TransactionHistory): CycleName | OrderedCycleName {
+function nameOfCycle(links: readonly CycleLink[], history: TransactionHistory): CycleName | OrderedCycleName {
   const name = nameByAntiDependencies(links);
   if (links.some(({ kind }) => kind === REAL_TIME)) return `${name}-realtime`;
   if (links.some(({ kind }) => kind === PROCESS)) return `${name}-process`;
   return nameOfUpdates(links, history) ?? name;
 }
 
-function nameByAntiDependencies(links: readonly Link[]): Exclude<CycleName, 'lost-update' | 'write-skew'> {
+function nameByAntiDependencies(links: readonly CycleLink[]): Exclude<CycleName, 'lost-update' | 'write-skew'> {
   const count = links.filter(({ kind }) => kind === RW).length;
   if (count === 0) return links.some(({ kind }) => kind === WR) ? 'G1c' : 'G0';
   if (count === 1) return 'G-single';
@@ -207,8 +212,11 @@ function nameByAntiDependencies(links: readonly Link[]): Exclude<CycleName, 'los
  * The specific name of a cycle in which transactions overwrote what they had read themselves, or what the other had
  * read.
  */
-function nameOfUpdates(links: readonly Link[], history: TransactionHistory): 'lost-update' | 'write-skew' | undefined {
-  const isOverwrite = ({ kind }: Link) => (kind & (WRITES | RW)) !== 0;
+function nameOfUpdates(
+  links: readonly CycleLink[],
+  history: TransactionHistory,
+): 'lost-update' | 'write-skew' | undefined {
+  const isOverwrite = ({ kind }: CycleLink) => (kind & (WRITES | RW)) !== 0;
   const antiDependencies = links.filter(({ kind }) => kind === RW).length;
   if (!links.every(isOverwrite) || antiDependencies === 0) return undefined;
   const isPair = links.length === 2 && antiDependencies === 2;
@@ -226,7 +234,7 @@ function writeTheSame(one: number, other: number, history: TransactionHistory): 
  * A cycle of writes that contains a doubtful dependency is real unless an aborted write was read, which is as bad as a
  * cycle of reads.
  */
-function strengthOf(name: AnomalyName, links: readonly Link[]): AnomalyName {
+function strengthOf(name: AnomalyName, links: readonly CycleLink[]): AnomalyName {
   if (!links.some(({ kind }) => kind === DOUBTFUL_WW)) return name;
   switch (name) {
     case 'G0':

@@ -5,11 +5,11 @@
  * level. And if a value was written more than once, a search for an order of whole transactions decides what inference
  * can't, provided that the history is short enough.
  */
-import { checkLinearizability, type Budget } from '../linearizability/check.ts';
+import { checkLinearizability, type LinearizabilityBudget } from '../linearizability/check.ts';
 import type { Model } from '../linearizability/model.ts';
 import { checkTransactions, type TransactionCheckOptions, type TransactionVerdict } from './check.ts';
-import type { Key, MicroOperation, Transaction, TransactionHistory, Value } from './history.ts';
-import { isAtLeast, RULED_OUT_BY, strongestOf, type Level } from './levels.ts';
+import type { Key, MicroOperation, Transaction, TransactionHistory, WrittenValue } from './history.ts';
+import { isAtLeast, RULED_OUT_BY, strongestOf, type IsolationLevel } from './levels.ts';
 
 /** A verdict on a history of transactions, with what searches have added to it. */
 export interface TransactionJudgment extends TransactionVerdict {
@@ -21,23 +21,23 @@ export interface TransactionJudgment extends TransactionVerdict {
 
 interface Repeated {
   readonly key: Key;
-  readonly value: Value;
+  readonly value: WrittenValue;
 }
 
 /** The assumption about single registers that these levels imply. */
-const FORWARD: readonly (readonly [NonNullable<TransactionCheckOptions['registers']>, readonly Level[]])[] = [
+const FORWARD: readonly (readonly [NonNullable<TransactionCheckOptions['registers']>, readonly IsolationLevel[]])[] = [
   ['sequential', ['strong-session-snapshot-isolation', 'strong-session-serializable']],
   ['linearizable', ['strong-snapshot-isolation', 'strict-serializable']],
 ];
 
-const BUDGET: Budget = { moves: 300_000, bytes: 200_000_000 };
+const BUDGET: LinearizabilityBudget = { moves: 300_000, bytes: 200_000_000 };
 
 /**
  * Judges which isolation levels a history satisfies.
  * @param initial the initial value of each register; empty by default
  * @throws UserError for an invalid history
  */
-export function judgeTransactions(history: TransactionHistory, initial?: Value): TransactionJudgment {
+export function judgeTransactions(history: TransactionHistory, initial?: WrittenValue): TransactionJudgment {
   const keys = new Set(history.flatMap(({ operations }) => operations.map(({ key }) => key)));
   const initialValues = new Map(initial === undefined ? [] : [...keys].map((key) => [key, initial]));
   const inferred = checkTransactions(history, { initialValues });
@@ -52,15 +52,19 @@ export function judgeTransactions(history: TransactionHistory, initial?: Value):
 }
 
 /** Adds the result of another check for some levels. If it rules one out, the stronger levels go with it. */
-function ruleOut(verdict: TransactionVerdict, levels: readonly Level[], other: TransactionVerdict): TransactionVerdict {
+function ruleOut(
+  verdict: TransactionVerdict,
+  levels: readonly IsolationLevel[],
+  other: TransactionVerdict,
+): TransactionVerdict {
   const found = levels.filter((level) => other.ruledOut.includes(level) && !verdict.ruledOut.includes(level));
   if (found.length === 0) return verdict;
   const anomalies = other.anomalies.filter(({ name }) => found.some((level) => RULED_OUT_BY[name].includes(level)));
   return { ...without(verdict, found), anomalies: [...verdict.anomalies, ...anomalies] };
 }
 
-function without(verdict: TransactionVerdict, levels: readonly Level[]): TransactionVerdict {
-  const isOut = (level: Level) => levels.some((other) => isAtLeast(level, other));
+function without(verdict: TransactionVerdict, levels: readonly IsolationLevel[]): TransactionVerdict {
+  const isOut = (level: IsolationLevel) => levels.some((other) => isAtLeast(level, other));
   const { ruledOut, allowed, undecided } = verdict;
   const left = allowed.filter((level) => !isOut(level));
   return {
@@ -75,10 +79,10 @@ function without(verdict: TransactionVerdict, levels: readonly Level[]): Transac
 function search(
   verdict: TransactionVerdict,
   history: TransactionHistory,
-  initialValues: ReadonlyMap<Key, Value>,
+  initialValues: ReadonlyMap<Key, WrittenValue>,
 ): TransactionJudgment {
   const repeated = findRepeatedValue(history, initialValues);
-  const isOpen = (level: Level) => !verdict.ruledOut.includes(level);
+  const isOpen = (level: IsolationLevel) => !verdict.ruledOut.includes(level);
   const strict = isOpen('strict-serializable') ? findOrder(history, initialValues, true) : undefined;
   if (strict?.kind === 'linearizable') return { ...verdict, unexplained: [], repeated: undefined };
   const serial = isOpen('serializable') ? findOrder(history, initialValues, false) : undefined;
@@ -105,7 +109,10 @@ function search(
 /**
  * Finds a value that was read and has two possible origins: two transactions, or one transaction and the initial value.
  */
-function findRepeatedValue(history: TransactionHistory, initialValues: ReadonlyMap<Key, Value>): Repeated | undefined {
+function findRepeatedValue(
+  history: TransactionHistory,
+  initialValues: ReadonlyMap<Key, WrittenValue>,
+): Repeated | undefined {
   const identity = ({ key, value }: MicroOperation): string => JSON.stringify([key, value]);
   const writers = new Map<string, number>([...initialValues].map(([key, value]) => [JSON.stringify([key, value]), -1]));
   const repeated = new Set<string>();
@@ -120,7 +127,7 @@ function findRepeatedValue(history: TransactionHistory, initialValues: ReadonlyM
   const read = history
     .flatMap(({ operations, status }) => (status === 'committed' ? operations : []))
     .find((operation) => operation.op === 'read' && repeated.has(identity(operation)));
-  return read && { key: read.key, value: read.value as Value };
+  return read && { key: read.key, value: read.value as WrittenValue };
 }
 
 type Found =
@@ -131,7 +138,11 @@ type Found =
  * Searches for an order of whole transactions in which each read returns the current value. Undecided for lists,
  * because inference already covers them.
  */
-function findOrder(history: TransactionHistory, initialValues: ReadonlyMap<Key, Value>, isInTime: boolean): Found {
+function findOrder(
+  history: TransactionHistory,
+  initialValues: ReadonlyMap<Key, WrittenValue>,
+  isInTime: boolean,
+): Found {
   if (history.some(({ operations }) => operations.some(({ op, value }) => op === 'append' || Array.isArray(value))))
     return { kind: 'undecided' };
   const ids = [...history.keys()].filter((id) => history[id]!.status !== 'aborted');
@@ -153,7 +164,9 @@ function findOrder(history: TransactionHistory, initialValues: ReadonlyMap<Key, 
 }
 
 /** All registers as one object whose operations are transactions. */
-function createDatabaseModel(initial: ReadonlyMap<Key, Value>): Model<ReadonlyMap<Key, Value>, Transaction, null> {
+function createDatabaseModel(
+  initial: ReadonlyMap<Key, WrittenValue>,
+): Model<ReadonlyMap<Key, WrittenValue>, Transaction, null> {
   return {
     name: 'database',
     initial,

@@ -1,13 +1,13 @@
 /** A history by key: the writes, and the reads. */
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { Key, MicroOperation, TransactionHistory, Value } from './history.ts';
+import type { Key, MicroOperation, TransactionHistory, WrittenValue } from './history.ts';
 import { describeOperation, show, showKey } from './words.ts';
 
 export interface WriteSite {
   readonly transaction: number;
   /** The write's index among the transaction's operations. */
   readonly operation: number;
-  readonly value: Value;
+  readonly value: WrittenValue;
   /** Whether this is the transaction's last write to the key. */
   isFinal: boolean;
 }
@@ -30,19 +30,22 @@ export interface KeyRecord {
    * The writer of each value. Null if that is ambiguous: several transactions wrote it, or it is also the initial
    * value.
    */
-  readonly writerOf: Map<Value, WriteSite | null>;
+  readonly writerOf: Map<WrittenValue, WriteSite | null>;
   /** A register's initial value, unless a transaction writes the same value. */
-  readonly initialValue: Value | undefined;
+  readonly initialValue: WrittenValue | undefined;
   /** The reads of transactions that count, in the same order: of a register, or of a list. */
-  readonly reads: ReadSite<Value | null>[];
-  readonly listReads: ReadSite<readonly Value[]>[];
+  readonly reads: ReadSite<WrittenValue | null>[];
+  readonly listReads: ReadSite<readonly WrittenValue[]>[];
 }
 
 /**
  * The keys in the order of their first use, with all writes and no reads yet.
  * @throws UserError if a key is used both as a list and as a register, or if a value is appended to a list twice
  */
-export function indexKeys(history: TransactionHistory, initialValues: ReadonlyMap<Key, Value>): Map<Key, KeyRecord> {
+export function indexKeys(
+  history: TransactionHistory,
+  initialValues: ReadonlyMap<Key, WrittenValue>,
+): Map<Key, KeyRecord> {
   const records = new Map<Key, KeyRecord>();
   /** The operation that first settled the kind of each key. */
   const firstUse = new Map<Key, { transaction: number; operation: MicroOperation }>();
@@ -71,7 +74,7 @@ export function indexKeys(history: TransactionHistory, initialValues: ReadonlyMa
   return records;
 }
 
-function newRecord(key: Key, initialValue: Value | undefined): KeyRecord {
+function newRecord(key: Key, initialValue: WrittenValue | undefined): KeyRecord {
   return { key, kind: 'register', writes: [], writerOf: new Map(), initialValue, reads: [], listReads: [] };
 }
 

@@ -14,7 +14,7 @@
  */
 import { ANOMALIES, GENERALIZATIONS, type AnomalyName, type FamilyName } from './anomalies.ts';
 
-export type Level =
+export type IsolationLevel =
   | 'read-uncommitted'
   | 'read-committed'
   | 'cursor-stability'
@@ -37,7 +37,7 @@ export type LevelOrder = 'none' | 'process' | 'real-time';
 export interface LevelDefinition {
   readonly order: LevelOrder;
   /** The next weaker levels. Every history of this level satisfies them, too. */
-  readonly implies: readonly Level[];
+  readonly implies: readonly IsolationLevel[];
   /** The anomalies that it forbids in addition to those that its implied levels forbid. */
   readonly forbids: readonly (AnomalyName | FamilyName)[];
 }
@@ -48,7 +48,7 @@ export interface LevelDefinition {
  * levels. The second, as in Elle, applies only to levels at which a transaction sees one state of the database. Cursor
  * stability protects only updates that follow a read through a cursor; here every read counts as one.
  */
-export const LEVELS: Readonly<Record<Level, LevelDefinition>> = {
+export const LEVELS: Readonly<Record<IsolationLevel, LevelDefinition>> = {
   // Adya's PL-1.
   'read-uncommitted': {
     order: 'none',
@@ -110,24 +110,24 @@ export const LEVELS: Readonly<Record<Level, LevelDefinition>> = {
   },
 };
 
-export const LEVEL_NAMES = Object.keys(LEVELS) as readonly Level[];
+export const LEVEL_NAMES = Object.keys(LEVELS) as readonly IsolationLevel[];
 
 /** The levels that none of the others implies. */
-export function strongestOf(levels: readonly Level[]): readonly Level[] {
+export function strongestOf(levels: readonly IsolationLevel[]): readonly IsolationLevel[] {
   return levels.filter((level) => !levels.some((other) => other !== level && isAtLeast(other, level)));
 }
 
 /** Whether every history of the first level also satisfies the second. */
-export function isAtLeast(level: Level, other: Level): boolean {
+export function isAtLeast(level: IsolationLevel, other: IsolationLevel): boolean {
   return level === other || LEVELS[level].implies.some((weaker) => isAtLeast(weaker, other));
 }
 
 /** The levels that each anomaly rules out, the weaker ones first. */
 export const RULED_OUT_BY = Object.fromEntries(ANOMALIES.map((anomaly) => [anomaly, ruledOutBy(anomaly)])) as Readonly<
-  Record<AnomalyName, readonly Level[]>
+  Record<AnomalyName, readonly IsolationLevel[]>
 >;
 
-function ruledOutBy(anomaly: AnomalyName): readonly Level[] {
+function ruledOutBy(anomaly: AnomalyName): readonly IsolationLevel[] {
   const names = [anomaly, ...(GENERALIZATIONS[anomaly] ?? [])];
   const forbidding = LEVEL_NAMES.filter((level) => LEVELS[level].forbids.some((name) => names.includes(name)));
   return LEVEL_NAMES.filter((level) => forbidding.some((weaker) => isAtLeast(level, weaker)));

@@ -1,5 +1,5 @@
 /** Problems with the reads of a list that don't involve dependencies between transactions. */
-import type { Value } from './history.ts';
+import type { WrittenValue } from './history.ts';
 import type { Inference } from './inference.ts';
 import type { KeyRecord, ReadSite, WriteSite } from './keys.ts';
 import {
@@ -11,7 +11,7 @@ import {
   reportReversal,
 } from './reports.ts';
 
-type ListRead = ReadSite<readonly Value[]>;
+type ListRead = ReadSite<readonly WrittenValue[]>;
 
 /** Reports reads of aborted writes and writes built on them, and leaves them out, because they belong to no version. */
 export function withoutAborted(record: KeyRecord, inference: Inference): readonly ListRead[] {
@@ -82,7 +82,7 @@ export function reportFlaws(
 
 /** A value that shouldn't be where it is. */
 interface Flaw {
-  readonly value: Value;
+  readonly value: WrittenValue;
   readonly index: number;
 }
 
@@ -91,8 +91,8 @@ interface Flaws {
   readonly duplicates: readonly Flaw[];
 }
 
-function findFlaws(values: readonly Value[], { writerOf }: KeyRecord): Flaws {
-  const seen = new Set<Value>();
+function findFlaws(values: readonly WrittenValue[], { writerOf }: KeyRecord): Flaws {
+  const seen = new Set<WrittenValue>();
   const garbage: Flaw[] = [];
   const duplicates: Flaw[] = [];
   values.forEach((value, index) => {
@@ -109,7 +109,7 @@ function beginningOf({ garbage, duplicates }: Flaws, length: number): Flaws {
   return { garbage: garbage.filter(isWithin), duplicates: duplicates.filter(isWithin) };
 }
 
-function valuesOf(flaws: readonly Flaw[]): readonly Value[] {
+function valuesOf(flaws: readonly Flaw[]): readonly WrittenValue[] {
   return [...new Set(flaws.map(({ value }) => value))];
 }
 
@@ -117,7 +117,7 @@ function valuesOf(flaws: readonly Flaw[]): readonly Value[] {
 export function reportReversals(
   { writes }: KeyRecord,
   longest: ListRead,
-  firstIndexOf: ReadonlyMap<Value, number>,
+  firstIndexOf: ReadonlyMap<WrittenValue, number>,
   inference: Inference,
 ): void {
   writes.forEach((site, i) => {
@@ -129,6 +129,6 @@ export function reportReversals(
   });
 }
 
-export function isBeginning(values: readonly Value[], list: readonly Value[]): boolean {
+export function isBeginning(values: readonly WrittenValue[], list: readonly WrittenValue[]): boolean {
   return values.every((value, i) => value === list[i]);
 }

@@ -4,13 +4,13 @@
  * (Elle, section 4). For example, if the longest read is 1 2 3, an append of 4 that nobody read came after 3.
  */
 import { DOUBTFUL_WW, NO_OPERATION, RW, WR, WW } from './graph.ts';
-import type { Value } from './history.ts';
+import type { WrittenValue } from './history.ts';
 import type { Inference } from './inference.ts';
 import type { KeyRecord, ReadSite, WriteSite } from './keys.ts';
 import { reportFlaws, reportReversals, withoutAborted } from './list-reads.ts';
 import { reportBlindUpdates, reportIntermediateRead, reportOverwrite, type ReadAndWrite } from './reports.ts';
 
-type ListRead = ReadSite<readonly Value[]>;
+type ListRead = ReadSite<readonly WrittenValue[]>;
 
 export function relateList(record: KeyRecord, inference: Inference): void {
   const reads = withoutAborted(record, inference);
@@ -23,7 +23,7 @@ export function relateList(record: KeyRecord, inference: Inference): void {
 /** The versions of a list in order, as far as reads show it. */
 interface Versions {
   /** The first index of each value in the longest read. */
-  readonly firstIndexOf: ReadonlyMap<Value, number>;
+  readonly firstIndexOf: ReadonlyMap<WrittenValue, number>;
   /** Reads that contradict the longest read, so it can't say what comes after them. */
   readonly contradictions: ReadonlySet<ListRead>;
   /**
@@ -44,7 +44,7 @@ function inferListVersions(record: KeyRecord, reads: readonly ListRead[], infere
     undefined,
   );
   const values = longest?.value ?? [];
-  const firstIndexOf = new Map<Value, number>();
+  const firstIndexOf = new Map<WrittenValue, number>();
   const order: WriteSite[] = [];
   const countBefore = new Int32Array(values.length + 1);
   values.forEach((value, index) => {

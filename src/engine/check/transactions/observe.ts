@@ -1,6 +1,6 @@
 /** Determines which transactions count, and collects their reads. */
 import type { Findings } from './findings.ts';
-import type { Key, MicroOperation, Read, TransactionHistory, Value } from './history.ts';
+import type { Key, MicroOperation, Read, TransactionHistory, WrittenValue } from './history.ts';
 import type { KeyRecord, ReadSite } from './keys.ts';
 import { isBeginning } from './list-reads.ts';
 import { analyzeReads } from './reads.ts';
@@ -17,16 +17,16 @@ export function assumeCommittedIfRead(
   statuses: CommitStatuses,
 ): void {
   if (!history.some(({ status }) => status === 'unknown')) return;
-  const known = new Map<Key, readonly Value[]>();
+  const known = new Map<Key, readonly WrittenValue[]>();
   const waiting = [...history.keys()].filter((transaction) => statuses.counts(transaction));
   for (let transaction = waiting.pop(); transaction !== undefined; transaction = waiting.pop()) {
     for (const { op, key, value } of history[transaction]!.operations) {
       if (op !== 'read') continue;
       const values = Array.isArray(value)
-        ? (value as readonly Value[])
+        ? (value as readonly WrittenValue[])
         : value === null || value === undefined
           ? []
-          : [value as Value];
+          : [value as WrittenValue];
       // Most reads of a list are prefixes of one that was checked before.
       const longest = known.get(key) ?? [];
       if (isBeginning(values, longest)) continue;
@@ -79,9 +79,9 @@ function addRead(
   read: ReadSite<Exclude<Read['value'], undefined>>,
 ): void {
   const { value } = read;
-  if (kind === 'list') listReads.push({ ...read, value: value === null ? [] : (value as readonly Value[]) });
+  if (kind === 'list') listReads.push({ ...read, value: value === null ? [] : (value as readonly WrittenValue[]) });
   else if (value === initialValue && !writerOf.has(value)) reads.push({ ...read, value: null });
-  else reads.push({ ...read, value: value as Value | null });
+  else reads.push({ ...read, value: value as WrittenValue | null });
 }
 
 function isReadTooEarly(

@@ -1,6 +1,6 @@
 /** The reads of a single transaction, and whether they agree with its own earlier reads and writes. */
-import type { Content } from './anomalies.ts';
-import type { Key, MicroOperation, Value } from './history.ts';
+import type { AccessedValue } from './anomalies.ts';
+import type { Key, MicroOperation, WrittenValue } from './history.ts';
 import { describeOperation } from './words.ts';
 
 export interface OwnRead {
@@ -15,9 +15,9 @@ export interface OwnRead {
 /** A transaction's knowledge about a key. */
 interface View {
   /** The transaction's last read or write of the key; undefined before the first. */
-  known: Content | undefined;
+  known: AccessedValue | undefined;
   /** The values that it has appended since. */
-  readonly appended: Value[];
+  readonly appended: WrittenValue[];
   hasWritten: boolean;
 }
 
@@ -47,7 +47,7 @@ export function analyzeReads(operations: readonly MicroOperation[]): OwnRead[] {
   return reads;
 }
 
-function agrees({ known, appended }: View, content: Content): boolean {
+function agrees({ known, appended }: View, content: AccessedValue): boolean {
   if (appended.length === 0 && !isList(known) && !isList(content)) return known === undefined || known === content;
   const list = listOf(content);
   const start = list.length - appended.length;
@@ -68,11 +68,11 @@ function doneBefore(operations: readonly MicroOperation[], index: number): strin
   return before.slice(Math.max(0, known)).map(describeOperation).join(', then ');
 }
 
-function isList(content: Content | undefined): content is readonly Value[] {
+function isList(content: AccessedValue | undefined): content is readonly WrittenValue[] {
   return typeof content === 'object' && content !== null;
 }
 
 /** Converts content to a list. Null becomes the empty list. */
-function listOf(content: Content): readonly Value[] {
+function listOf(content: AccessedValue): readonly WrittenValue[] {
   return isList(content) ? content : content === null ? [] : [content];
 }

@@ -4,7 +4,7 @@
  * value and then wrote overwrote that value or a later one (Elle, section 5). Assumptions about single registers add
  * more.
  */
-import type { Budget } from './budget.ts';
+import type { EdgeBudget } from './budget.ts';
 import { DOUBTFUL_WW, NO_OPERATION, RW, WR, WW } from './graph.ts';
 import type { Inference } from './inference.ts';
 import type { KeyRecord, WriteSite } from './keys.ts';
@@ -18,7 +18,7 @@ import {
 import { relateInTime } from './time-order.ts';
 import { findVersionCycles } from './version-cycles.ts';
 import { rankSpans } from './version-times.ts';
-import { orderByProcess, usesOf, inferRegisterVersions, type Version, type Versions } from './versions.ts';
+import { orderByProcess, usesOf, inferRegisterVersions, type KeyVersion, type Versions } from './versions.ts';
 
 /**
  * The assumption about each single register. `none`: there is none. `sequential`: every client sees it move forward.
@@ -30,7 +30,7 @@ export function relateRegister(
   record: KeyRecord,
   assumption: RegisterAssumption,
   inference: Inference,
-  budget: Budget,
+  budget: EdgeBudget,
 ): void {
   const versions = inferRegisterVersions(record, inference.statuses);
   relateReads(record, inference);
@@ -67,8 +67,8 @@ function relateReads({ reads, writerOf }: KeyRecord, inference: Inference): void
  * because both groups may be large.
  */
 function relateToFollowers(
-  version: Version,
-  cycleOf: ReadonlyMap<Version, number>,
+  version: KeyVersion,
+  cycleOf: ReadonlyMap<KeyVersion, number>,
   { graph, statuses }: Inference,
 ): void {
   const { readers, writer, followers } = version;
@@ -96,12 +96,12 @@ function relateToFollowers(
 }
 
 /** Transactions that used a version come before the writers of versions that begin later. */
-function relateByTime(versions: readonly Version[], inference: Inference): void {
+function relateByTime(versions: readonly KeyVersion[], inference: Inference): void {
   const { graph, statuses } = inference;
   const written = versions.filter(({ writer }) => writer !== undefined);
   const ranks = rankSpans(versions, inference);
-  const endOf = (version: Version) => ranks.get(version)!.end;
-  const beginningOf = ({ writer }: Version, time: number) => ({
+  const endOf = (version: KeyVersion) => ranks.get(version)!.end;
+  const beginningOf = ({ writer }: KeyVersion, time: number) => ({
     time,
     vertex: writer!.transaction,
     operation: writer!.operation,
@@ -129,7 +129,7 @@ function relateByTime(versions: readonly Version[], inference: Inference): void 
 /**
  * Two transactions read the same version and then wrote. Whichever wrote second overwrote a value that it hadn't seen.
  */
-function findLostUpdate({ readers }: Version, { finalWriteOf }: Versions, inference: Inference): void {
+function findLostUpdate({ readers }: KeyVersion, { finalWriteOf }: Versions, inference: Inference): void {
   const updates = new Map<number, ReadAndWrite>();
   for (const read of readers) {
     const write = finalWriteOf.get(read.transaction);

@@ -1,20 +1,20 @@
 /** Reports problems with single reads and writes, with a description and the arrows worth drawing. */
-import type { Link } from './cycles.ts';
+import type { CycleLink } from './cycles.ts';
 import type { Witness } from './findings.ts';
 import { RW, WR, WW } from './graph.ts';
 import type { Inference } from './inference.ts';
-import type { TransactionHistory, Value } from './history.ts';
+import type { TransactionHistory, WrittenValue } from './history.ts';
 import type { ReadSite, WriteSite } from './keys.ts';
 import { describeCycle, describeLink, describeOperation, nameOf, show, showKey } from './words.ts';
 
-type Read = ReadSite<Value | null | readonly Value[]>;
+type Read = ReadSite<WrittenValue | null | readonly WrittenValue[]>;
 type Site = Pick<WriteSite, 'transaction' | 'operation'>;
 
-export function reportGarbage(inference: Inference, read: Read, values: readonly Value[]): void {
+export function reportGarbage(inference: Inference, read: Read, values: readonly WrittenValue[]): void {
   reportImpossibleRead('garbage-read', inference, read, `though nobody wrote ${enumerate(values)}`);
 }
 
-export function reportDuplicates(inference: Inference, read: Read, values: readonly Value[]): void {
+export function reportDuplicates(inference: Inference, read: Read, values: readonly WrittenValue[]): void {
   reportImpossibleRead(
     'duplicate-elements',
     inference,
@@ -116,7 +116,7 @@ export interface ReadAndWrite {
   readonly write: Site;
 }
 
-function witnessOfLoss(history: TransactionHistory, links: readonly Link[]): Witness {
+function witnessOfLoss(history: TransactionHistory, links: readonly CycleLink[]): Witness {
   const dependencies = links.map((one) => describeLink(history, one));
   return {
     transactions: links.map(({ from }) => from),
@@ -134,7 +134,7 @@ function witnessOfRead(history: TransactionHistory, read: Site, writer: Site, ob
   };
 }
 
-function link(from: Site, to: Site, kind: number): Link {
+function link(from: Site, to: Site, kind: number): CycleLink {
   return { from: from.transaction, to: to.transaction, kind, fromOperation: from.operation, toOperation: to.operation };
 }
 
@@ -142,6 +142,6 @@ function sentence(history: TransactionHistory, { transaction, operation }: Site)
   return `${nameOf(transaction)} ${describeOperation(history[transaction]!.operations[operation]!)}`;
 }
 
-function enumerate(values: readonly Value[]): string {
+function enumerate(values: readonly WrittenValue[]): string {
   return values.map(show).join(' and ');
 }

@@ -2,7 +2,7 @@
 import { NO_OPERATION, type GraphBuilder } from './graph.ts';
 
 /** The beginning or end of something at a vertex. */
-export interface Moment {
+export interface VertexMoment {
   readonly time: number;
   readonly vertex: number;
   /** The index of the operation behind an edge to or from the vertex. */
@@ -14,8 +14,8 @@ export interface Moment {
  * doesn't come after it. There is a relay wherever a beginning follows an end, and each relay leads to the next.
  */
 export function relateInTime(
-  ends: readonly Moment[],
-  beginnings: readonly Moment[],
+  ends: readonly VertexMoment[],
+  beginnings: readonly VertexMoment[],
   graph: GraphBuilder,
   kind: number,
 ): void {
@@ -34,6 +34,6 @@ export function relateInTime(
   }
 }
 
-function byTime(a: Moment, b: Moment): number {
+function byTime(a: VertexMoment, b: VertexMoment): number {
   return a.time - b.time || a.vertex - b.vertex;
 }

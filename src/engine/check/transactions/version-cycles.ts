@@ -1,13 +1,13 @@
 /** Finds versions of a register that come before one another. */
-import type { Budget } from './budget.ts';
+import type { EdgeBudget } from './budget.ts';
 import { findComponents } from './components.ts';
-import { CycleSearch, type Link } from './cycles.ts';
+import { CycleSearch, type CycleLink } from './cycles.ts';
 import { GraphBuilder, NOWHERE, WW, type Walk } from './graph.ts';
 import type { Inference } from './inference.ts';
 import type { KeyRecord } from './keys.ts';
 import { relateInTime } from './time-order.ts';
 import { spanOf } from './version-times.ts';
-import { usesOf, type Reason, type Version } from './versions.ts';
+import { usesOf, type OrderReason, type KeyVersion } from './versions.ts';
 import { clientOf, nameOf, show, showKey } from './words.ts';
 
 const ALL: Walk = { kinds: WW, separated: false };
@@ -19,14 +19,14 @@ const ALL: Walk = { kinds: WW, separated: false };
  */
 export function findVersionCycles(
   { key }: KeyRecord,
-  versions: readonly Version[],
+  versions: readonly KeyVersion[],
   isInTime: boolean,
   inference: Inference,
-  budget: Budget,
-): ReadonlyMap<Version, number> {
+  budget: EdgeBudget,
+): ReadonlyMap<KeyVersion, number> {
   const graph = buildVersionGraph(versions, isInTime, inference);
   const components = findComponents(graph, ALL);
-  const cycleOf = new Map<Version, number>();
+  const cycleOf = new Map<KeyVersion, number>();
   components.members.forEach((states, component) => {
     for (const state of states) if (state >> 1 < versions.length) cycleOf.set(versions[state >> 1]!, component);
     const cycle = new CycleSearch(graph, budget).shortest(components, component, {
@@ -55,7 +55,7 @@ export function findVersionCycles(
 }
 
 function buildVersionGraph(
-  versions: readonly Version[],
+  versions: readonly KeyVersion[],
   isInTime: boolean,
   inference: Inference,
 ): ReturnType<GraphBuilder['build']> {
@@ -83,7 +83,7 @@ function buildVersionGraph(
   return graph.build();
 }
 
-function reasonOf({ from, to }: Link, versions: readonly Version[], inference: Inference): Reason {
+function reasonOf({ from, to }: CycleLink, versions: readonly KeyVersion[], inference: Inference): OrderReason {
   const follower = versions[from]!.followers.find(({ version }) => version === versions[to]);
   if (follower) return follower.reason;
   return {
@@ -93,15 +93,15 @@ function reasonOf({ from, to }: Link, versions: readonly Version[], inference: I
   };
 }
 
-function transactionsOf(reason: Reason): readonly number[] {
+function transactionsOf(reason: OrderReason): readonly number[] {
   if (reason.kind === 'initial') return [];
   return reason.kind === 'overwrite' ? [reason.transaction] : [reason.earlier, reason.later];
 }
 
 function describe(
-  { from, to }: Link,
-  reason: Reason,
-  versions: readonly Version[],
+  { from, to }: CycleLink,
+  reason: OrderReason,
+  versions: readonly KeyVersion[],
   key: string,
   { history }: Inference,
 ): string {

@@ -1,11 +1,11 @@
 /** The order of a register's versions, assuming that the register moves forward in real time. */
 import type { Inference } from './inference.ts';
-import { usesOf, type Version } from './versions.ts';
+import { usesOf, type KeyVersion } from './versions.ts';
 
 /**
  * When a version was in use. It comes before every version whose last use began after this one's first use had ended.
  */
-export interface Span {
+export interface VersionSpan {
   /** When the first of its users completed; infinite if none is known to have. */
   readonly firstCompleted: number;
   readonly firstUser: number;
@@ -14,8 +14,8 @@ export interface Span {
   readonly lastUser: number;
 }
 
-export function spanOf(version: Version, { history, statuses }: Inference): Span {
-  let span: Span = { firstCompleted: Infinity, firstUser: -1, lastInvoked: -Infinity, lastUser: -1 };
+export function spanOf(version: KeyVersion, { history, statuses }: Inference): VersionSpan {
+  let span: VersionSpan = { firstCompleted: Infinity, firstUser: -1, lastInvoked: -Infinity, lastUser: -1 };
   for (const { transaction } of usesOf(version)) {
     const { invoked, completed } = history[transaction]!;
     if (invoked > span.lastInvoked) span = { ...span, lastInvoked: invoked, lastUser: transaction };
@@ -38,15 +38,16 @@ export interface Ranks {
  * 50 ms. Then a version whose last use began at 30 ms comes after 1.
  * @param versions that somebody used, and of which none comes before itself through others
  */
-export function rankSpans(versions: readonly Version[], inference: Inference): ReadonlyMap<Version, Ranks> {
-  const ranks = new Map<Version, Ranks>();
+export function rankSpans(versions: readonly KeyVersion[], inference: Inference): ReadonlyMap<KeyVersion, Ranks> {
+  const ranks = new Map<KeyVersion, Ranks>();
   let rank = 0;
   /** The version that currently excludes all others, and the versions that begin meanwhile. */
-  let sole: Version | undefined;
-  let delayed: Version[] = [];
-  const begin = (version: Version) =>
+  let sole: KeyVersion | undefined;
+  let delayed: KeyVersion[] = [];
+  const begin = (version: KeyVersion) =>
     ranks.set(version, { beginning: rank++, end: ranks.get(version)?.end ?? Infinity });
-  const end = (version: Version) => ranks.set(version, { beginning: ranks.get(version)?.beginning ?? -1, end: rank++ });
+  const end = (version: KeyVersion) =>
+    ranks.set(version, { beginning: ranks.get(version)?.beginning ?? -1, end: rank++ });
   for (const { version, isEnd, isSole } of eventsOf(versions, inference)) {
     if (isEnd && isSole) sole = version;
     else if (isEnd) end(version);
@@ -64,7 +65,7 @@ export function rankSpans(versions: readonly Version[], inference: Inference): R
 }
 
 interface SpanEvent {
-  readonly version: Version;
+  readonly version: KeyVersion;
   readonly time: number;
   readonly isEnd: boolean;
   /** Whether the version was used again after its first user had completed, so its end comes before its beginning. */
@@ -72,7 +73,7 @@ interface SpanEvent {
 }
 
 /** Lists the beginnings and ends of versions in order of time. At the same time, beginnings come first. */
-function eventsOf(versions: readonly Version[], inference: Inference): readonly SpanEvent[] {
+function eventsOf(versions: readonly KeyVersion[], inference: Inference): readonly SpanEvent[] {
   const events = versions.flatMap((version) => {
     const { firstCompleted, lastInvoked } = spanOf(version, inference);
     const isSole = firstCompleted < lastInvoked;

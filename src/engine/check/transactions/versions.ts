@@ -1,14 +1,14 @@
 /** The versions of a register, and what is known about their order. */
-import { byInvocation, type Value } from './history.ts';
+import { byInvocation, type WrittenValue } from './history.ts';
 import type { Inference } from './inference.ts';
 import type { KeyRecord, ReadSite, WriteSite } from './keys.ts';
 import type { CommitStatuses } from './commit-statuses.ts';
 
-type RegisterRead = ReadSite<Value | null>;
+type RegisterRead = ReadSite<WrittenValue | null>;
 
-export interface Version {
+export interface KeyVersion {
   /** The register's value, or null for the state before the first write. */
-  readonly value: Value | null;
+  readonly value: WrittenValue | null;
   /** The write that created the version, or undefined if nobody wrote this value. */
   readonly writer: WriteSite | undefined;
   /** Reads by transactions that hadn't written the register before. */
@@ -22,13 +22,13 @@ interface Follower {
    * The later version, or undefined if several transactions wrote the same value, so it is unclear who read it from
    * whom.
    */
-  readonly version: Version | undefined;
+  readonly version: KeyVersion | undefined;
   /** The write that created the later version, or undefined if there is none. */
   readonly write: WriteSite | undefined;
-  readonly reason: Reason;
+  readonly reason: OrderReason;
 }
 
-export type Reason =
+export type OrderReason =
   /** The initial state comes before every write. */
   | { readonly kind: 'initial' }
   /** The transaction read the version, and then wrote. */
@@ -37,16 +37,16 @@ export type Reason =
   | { readonly kind: 'process' | 'real-time'; readonly earlier: number; readonly later: number };
 
 export interface Versions {
-  readonly all: readonly Version[];
+  readonly all: readonly KeyVersion[];
   /** The version of each value. Values that several transactions wrote have no version. */
-  readonly of: ReadonlyMap<Value | null, Version>;
+  readonly of: ReadonlyMap<WrittenValue | null, KeyVersion>;
   /** The last write of each transaction that counts. */
   readonly finalWriteOf: ReadonlyMap<number, WriteSite>;
 }
 
 /** The versions of a register, with the order that holds for any database. */
 export function inferRegisterVersions({ writes, writerOf, reads }: KeyRecord, statuses: CommitStatuses): Versions {
-  const of = new Map<Value | null, Version>([[null, versionOf(null, undefined)]]);
+  const of = new Map<WrittenValue | null, KeyVersion>([[null, versionOf(null, undefined)]]);
   const finalWriteOf = new Map<number, WriteSite>();
   for (const write of writes) {
     if (!write.isFinal || !statuses.counts(write.transaction)) continue;
@@ -64,7 +64,7 @@ export function inferRegisterVersions({ writes, writerOf, reads }: KeyRecord, st
   return versions;
 }
 
-function versionOf(value: Value | null, writer: WriteSite | undefined): Version {
+function versionOf(value: WrittenValue | null, writer: WriteSite | undefined): KeyVersion {
   return { value, writer, readers: [], followers: [] };
 }
 
@@ -118,6 +118,6 @@ export function orderByProcess({ all }: Versions, { history, statuses }: Inferen
   }
 }
 
-export function usesOf({ writer, readers }: Version): readonly Pick<WriteSite, 'transaction' | 'operation'>[] {
+export function usesOf({ writer, readers }: KeyVersion): readonly Pick<WriteSite, 'transaction' | 'operation'>[] {
   return writer ? [writer, ...readers] : readers;
 }

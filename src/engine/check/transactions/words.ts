@@ -1,6 +1,6 @@
 /** Describes in words what a history shows. */
-import type { AnomalyName, Content, Dependency, DependencyKind } from './anomalies.ts';
-import type { Link } from './cycles.ts';
+import type { AnomalyName, AccessedValue, Dependency, DependencyKind } from './anomalies.ts';
+import type { CycleLink } from './cycles.ts';
 import { DOUBTFUL_WW, PROCESS, REAL_TIME, RW, WR, WW } from './graph.ts';
 import type { Key, MicroOperation, TransactionHistory } from './history.ts';
 
@@ -20,7 +20,7 @@ export function clientOf(history: TransactionHistory, transaction: number): stri
   return client ?? String(process);
 }
 
-export function show(content: Content): string {
+export function show(content: AccessedValue): string {
   if (content === null) return 'nothing';
   if (typeof content !== 'object') return JSON.stringify(content);
   const hidden = Math.max(0, content.length - MAX_VALUES);
@@ -28,7 +28,7 @@ export function show(content: Content): string {
   return `[${(hidden > 0 ? ['…', ...shown] : shown).join(', ')}]`;
 }
 
-export function describeLink(history: TransactionHistory, link: Link): Dependency {
+export function describeLink(history: TransactionHistory, link: CycleLink): Dependency {
   const { from, to } = link;
   const kind = KINDS[link.kind]!;
   const [one, other] = [nameOf(from), nameOf(to)];
@@ -79,7 +79,7 @@ export function showKey(key: Key): string {
   return String(key);
 }
 
-function contentOf(operation: MicroOperation): Content {
+function contentOf(operation: MicroOperation): AccessedValue {
   return operation.value ?? null;
 }
 

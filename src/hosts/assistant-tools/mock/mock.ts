@@ -8,23 +8,23 @@ import { counted } from '../../../shared/util/numbers.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { WrittenQuestion } from '../../../course/interview/material.ts';
 import type { ScenarioRef } from '../../../course/interview/past.ts';
-import type { Run } from '../../../course/interview/talk/conversation.ts';
+import type { ConversationRun } from '../../../course/interview/talk/conversation.ts';
 import { LinkedMock, type RunInput } from '../../../course/interview/talk/linked.ts';
 import type { NamedTest } from '../../../course/interview/talk/situation.ts';
 import type { DistributedSystemsTopic } from '../../../course/pack/model.ts';
 import { findItem, nameOf, type CourseItem } from '../course-items.ts';
 import type { Means } from '../tool.ts';
 
-export interface DesignQuestion extends CourseItem {
+export interface MockQuestion extends CourseItem {
   readonly topic: DistributedSystemsTopic;
   readonly question: WrittenQuestion;
 }
 
 export interface Mock extends Pick<LinkedMock, 'format' | 'level' | 'at'> {
-  readonly asked: DesignQuestion;
+  readonly asked: MockQuestion;
 }
 
-export type NamedRun = Run & { readonly situation: NamedTest };
+export type NamedRun = ConversationRun & { readonly situation: NamedTest };
 
 export const MockId = v.pipe(v.string(), v.maxLength(200), v.description('The id that dsim_start_mock gave.'));
 
@@ -35,7 +35,7 @@ const MINUTE = 60_000;
 const runsByMock = new Map<string, NamedRun[]>();
 const MAX_MOCKS = 10;
 
-export async function listDesignQuestions(means: Means): Promise<DesignQuestion[]> {
+export async function listDesignQuestions(means: Means): Promise<MockQuestion[]> {
   return (await means.topics()).flatMap((topic) =>
     topic.questions.flatMap((question) =>
       question.kind === 'design' && question.interview

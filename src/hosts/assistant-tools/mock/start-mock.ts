@@ -10,7 +10,7 @@ import { isPracticed } from '../../../course/practice/choose.ts';
 import { titleOf } from '../../../course/practice/interview.ts';
 import { findItem } from '../course-items.ts';
 import { defineTool } from '../tool.ts';
-import { idOfMock, listDesignQuestions, tellTimeLeft, type DesignQuestion } from './mock.ts';
+import { idOfMock, listDesignQuestions, tellTimeLeft, type MockQuestion } from './mock.ts';
 
 const OTHER_QUESTIONS =
   'If none of these is what the user wants, tell them so, and offer the nearest. Only these have a brief and tests.';
@@ -56,7 +56,7 @@ export const startMock = defineTool({
   },
 });
 
-function tellQuestion({ id, question }: DesignQuestion): string {
+function tellQuestion({ id, question }: MockQuestion): string {
   const aliases = question.interview?.aliases ?? [];
   return `- ${id}: ${titleOf(question)} (${[question.difficulty, ...aliases].join(', ')})`;
 }

@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { ENGINE_VERSION } from '../../../engine/sim/version.ts';
 import { countOf, sharesOf, WHOLE } from '../../../simulation/scenario/batch.ts';
 import { countOfPoints, type SweepResult } from '../../../simulation/scenario/sweep.ts';
-import type { Trial } from '../../../simulation/scenario/trial.ts';
-import { resultsOf, type Report, type ReportedSweep, type ScenarioOutcome } from './outcome.ts';
+import type { ScenarioTrial } from '../../../simulation/scenario/trial.ts';
+import { resultsOf, type ShardReport, type ReportedSweep, type ScenarioOutcome } from './outcome.ts';
 import { UsageError } from '../usage-error.ts';
 
 const REPORT_FORMAT = 'distributed-systems-mastery/dsim-report';
@@ -134,7 +134,7 @@ const StoredReport = v.object({
 });
 type StoredReport = v.InferOutput<typeof StoredReport>;
 
-export function formatJsonReport(report: Report): string {
+export function formatJsonReport(report: ShardReport): string {
   const { shard, outcomes, sweeps } = report;
   const results = resultsOf(report);
   const stored: StoredReport = {
@@ -198,7 +198,7 @@ function storedNotes({
   doubts,
   values,
   verdict,
-}: Omit<Trial, 'seed' | 'failures'>): Omit<v.InferOutput<typeof Noted>, 'seed'> {
+}: Omit<ScenarioTrial, 'seed' | 'failures'>): Omit<v.InferOutput<typeof Noted>, 'seed'> {
   return {
     doubts: doubts.map(({ step, time, what, claim }) => ({ step, time, what, claim })),
     values: [...values],
@@ -237,7 +237,7 @@ function storedSweep(
  * @param name the report's name in errors
  * @throws UsageError
  */
-export function readReport(text: string, name: string): Report {
+export function readReport(text: string, name: string): ShardReport {
   const { engine, shard, scenarios, sweeps } = parseJson(text, name);
   if (engine !== ENGINE_VERSION)
     throw new UsageError(

@@ -1,10 +1,10 @@
 /** The results of scenarios as JUnit XML, which continuous integration services can show. */
 import { countOf, seedsIn } from '../../../simulation/scenario/batch.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
-import { describeFailure, partsOf, type Part, type Report, type ScenarioOutcome } from './outcome.ts';
+import { describeFailure, partsOf, type ScenarioOutcomes, type ShardReport, type ScenarioOutcome } from './outcome.ts';
 
 /** Formats a report as JUnit XML, with one suite per scenario, one case per seed. */
-export function formatJunitReport(report: Report): string {
+export function formatJunitReport(report: ShardReport): string {
   const { outcomes } = report;
   const missing = partsOf(report).flatMap(wordSuite);
   const tests = outcomes.reduce((sum, { share }) => sum + countOf(share), missing.length);
@@ -20,7 +20,7 @@ export function formatJunitReport(report: Report): string {
 }
 
 /** A field may be missing from a single run, so only all runs together decide. That gets a case of its own. */
-function wordSuite({ outcomes, unshown }: Part): readonly string[] {
+function wordSuite({ outcomes, unshown }: ScenarioOutcomes): readonly string[] {
   const [first] = outcomes;
   const said = unshown.flatMap(({ isFailure, line, column, message }) =>
     isFailure ? [`${line}:${column}: ${message}`] : [],

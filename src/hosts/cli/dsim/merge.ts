@@ -3,12 +3,12 @@ import { messageOf } from '../../../shared/contract/messaging/errors.ts';
 import { mergeBatchResults, seedsIn, sharesOf, WHOLE } from '../../../simulation/scenario/batch.ts';
 import { readReport } from './json.ts';
 import type { MergeOptions } from './options.ts';
-import type { Report, ScenarioOutcome } from './outcome.ts';
+import type { ShardReport, ScenarioOutcome } from './outcome.ts';
 import { checkPlot, writeReports } from './reports.ts';
 import type { CommandContext } from '../command-context.ts';
 import { UsageError } from '../usage-error.ts';
 
-interface NamedReport extends Report {
+interface NamedReport extends ShardReport {
   readonly name: string;
 }
 
@@ -38,7 +38,7 @@ function textIn(name: string, { readFile }: CommandContext): string {
  * Merges the reports of shards.
  * @throws UsageError if they aren't all the shards of one run
  */
-function mergeShards(reports: readonly NamedReport[]): Report {
+function mergeShards(reports: readonly NamedReport[]): ShardReport {
   const [first] = reports;
   if (!first) throw new UsageError('There is no report to merge.');
   checkShards(reports, first);

@@ -33,7 +33,7 @@ export interface Outputs {
   readonly plot: string | undefined;
 }
 
-export interface RunOptions extends Outputs {
+export interface RunCommandOptions extends Outputs {
   readonly command: 'run';
   readonly files: readonly string[];
   readonly seeds: Seeds | undefined;
@@ -63,7 +63,7 @@ const OUTPUTS = {
  * Parses the options of `dsim run`; undefined if the user asks for help.
  * @throws UsageError
  */
-export function parseRunOptions(args: readonly string[]): RunOptions | undefined {
+export function parseRunOptions(args: readonly string[]): RunCommandOptions | undefined {
   const { values, positionals: files } = parseArguments(
     args,
     {

@@ -1,14 +1,14 @@
 /** The results of scenario files. */
+import type { TextPosition } from '../../../shared/util/text-positions.ts';
 import { nameViolation, reasonFor } from '../../../engine/scene/describe.ts';
 import type { SceneFailure } from '../../../engine/scene/failure.ts';
-import { countOf, type Seeds, type Shard, type Stretch, type Tally } from '../../../simulation/scenario/batch.ts';
+import { countOf, type Seeds, type Shard, type Stretch, type BatchTally } from '../../../simulation/scenario/batch.ts';
 import type { StoryLine } from '../../../simulation/scenario/failing/story.ts';
-import type { Position } from '../../../simulation/scenario/problem.ts';
 import { findUnshownWords, type Unshown, type UsedWord } from '../../../simulation/scenario/program-words.ts';
 import { countOfPoints, resultOf, type SweepResult, type SweepSubject } from '../../../simulation/scenario/sweep.ts';
 
 /** A scenario with the seeds to run, at one point of its sweep. */
-export interface Subject {
+export interface ScenarioAtPoint {
   readonly file: string;
   readonly title: string;
   /** The varied values, as in `nodes 5, loss 10%`; empty if nothing varies. */
@@ -20,10 +20,10 @@ export interface Subject {
   readonly words?: readonly PlacedWord[];
 }
 
-export type PlacedWord = Pick<UsedWord, 'kind' | 'name'> & Position;
+export type PlacedWord = Pick<UsedWord, 'kind' | 'name'> & TextPosition;
 
 /** The result of running a scenario with its seeds. `done` is smaller than the share if the run was stopped. */
-export interface ScenarioOutcome extends Subject, Tally {
+export interface ScenarioOutcome extends ScenarioAtPoint, BatchTally {
   /** The seeds that belong to this shard. */
   readonly share: Stretch;
   /** The file with the first failing run; null if none was written. */
@@ -52,24 +52,24 @@ export interface ReportedSweep extends SweepSubject {
   readonly first: number;
 }
 
-export interface Report {
+export interface ShardReport {
   readonly shard: Shard;
   readonly outcomes: readonly ScenarioOutcome[];
   readonly sweeps: readonly ReportedSweep[];
 }
 
 /** A scenario with the outcomes of all its points. */
-export interface Part {
+export interface ScenarioOutcomes {
   readonly outcomes: readonly ScenarioOutcome[];
   readonly result: SweepResult | undefined;
   /** Words that no run has shown. */
   readonly unshown: readonly (PlacedWord & Unshown)[];
 }
 
-export function partsOf(report: Report): readonly Part[] {
+export function partsOf(report: ShardReport): readonly ScenarioOutcomes[] {
   const { outcomes, sweeps } = report;
   const results = resultsOf(report);
-  const parts: Part[] = [];
+  const parts: ScenarioOutcomes[] = [];
   for (let next = 0; next < outcomes.length; next += parts.at(-1)!.outcomes.length) {
     const sweep = sweeps.findIndex(({ first }) => first === next);
     const own = sweep < 0 ? [outcomes[next]!] : outcomesOf(sweeps[sweep]!, outcomes);
@@ -82,12 +82,12 @@ export function partsOf(report: Report): readonly Part[] {
  * Lists the words that no run has shown. The list is empty until all runs are over, because the missing ones may still
  * show these words.
  */
-function unshownAfter(outcomes: readonly ScenarioOutcome[]): Part['unshown'] {
+function unshownAfter(outcomes: readonly ScenarioOutcome[]): ScenarioOutcomes['unshown'] {
   const areOver = outcomes.every(({ seeds, done }) => done === countOf(seeds));
   return areOver ? findUnshownWords(outcomes[0]?.words ?? [], outcomes) : [];
 }
 
-export function hasPartFailed({ outcomes, unshown }: Part): boolean {
+export function hasPartFailed({ outcomes, unshown }: ScenarioOutcomes): boolean {
   return outcomes.some(({ failed }) => failed.length > 0) || unshown.some(({ isFailure }) => isFailure);
 }
 
@@ -95,13 +95,13 @@ function outcomesOf(sweep: ReportedSweep, outcomes: readonly ScenarioOutcome[]):
   return outcomes.slice(sweep.first, sweep.first + countOfPoints(sweep));
 }
 
-export function resultsOf({ outcomes, sweeps }: Pick<Report, 'outcomes' | 'sweeps'>): readonly SweepResult[] {
+export function resultsOf({ outcomes, sweeps }: Pick<ShardReport, 'outcomes' | 'sweeps'>): readonly SweepResult[] {
   return sweeps.map((sweep) =>
     resultOf({ title: sweep.title, axes: sweep.axes, plots: sweep.plots }, outcomesOf(sweep, outcomes)),
   );
 }
 
-export function hasFailed(report: Report): boolean {
+export function hasFailed(report: ShardReport): boolean {
   return partsOf(report).some(hasPartFailed);
 }
 

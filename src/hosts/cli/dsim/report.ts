@@ -4,7 +4,14 @@ import { formatCount, formatTime } from '../../../simulation/catalog/kit/format.
 import { countOf, verdictIn, WHOLE, type Seeds, type Shard } from '../../../simulation/scenario/batch.ts';
 import { coverageLines, gapsIn, totalOf } from '../../../simulation/scenario/coverage.ts';
 import { tableLines, tablesOf } from '../../../simulation/scenario/plot/table.ts';
-import { describeFailure, hasPartFailed, partsOf, type Part, type Report, type ScenarioOutcome } from './outcome.ts';
+import {
+  describeFailure,
+  hasPartFailed,
+  partsOf,
+  type ScenarioOutcomes,
+  type ShardReport,
+  type ScenarioOutcome,
+} from './outcome.ts';
 
 /** The most seeds, reasons and points to list per scenario. */
 const MAX_LISTED = 10;
@@ -13,7 +20,7 @@ const MAX_LISTED = 10;
  * The text of a report, for a terminal.
  * @param isStopped whether the run ended early
  */
-export function formatReport(report: Report, isStopped = false): string {
+export function formatReport(report: ShardReport, isStopped = false): string {
   const parts = partsOf(report);
   return [
     ...parts.map((part) => sectionOf(part, report.shard)),
@@ -21,7 +28,7 @@ export function formatReport(report: Report, isStopped = false): string {
   ].join('\n\n');
 }
 
-function summaryOf(parts: readonly Part[]): string {
+function summaryOf(parts: readonly ScenarioOutcomes[]): string {
   const failed = parts.filter(hasPartFailed).length;
   const undecided = parts.filter(({ outcomes }) => outcomes.some(isUndecided) || hasGaps(outcomes)).length;
   const scenarios = counted(parts.length, 'scenario');
@@ -43,7 +50,7 @@ function stoppedAfter(outcomes: readonly ScenarioOutcome[]): string {
   return `Interrupted after ${formatCount(done)} of ${counted(all, 'run')}; no files were written.`;
 }
 
-function sectionOf({ outcomes, result, unshown }: Part, shard: Shard): string {
+function sectionOf({ outcomes, result, unshown }: ScenarioOutcomes, shard: Shard): string {
   const [first] = outcomes;
   const success = unshown.some(({ isFailure }) => isFailure)
     ? 'ran without errors'

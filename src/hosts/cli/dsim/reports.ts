@@ -3,7 +3,7 @@ import { drawSweepsSvg } from '../../../simulation/scenario/plot/svg.ts';
 import { formatJsonReport } from './json.ts';
 import { formatJunitReport } from './junit.ts';
 import type { Outputs } from './options.ts';
-import { hasFailed, resultsOf, type Report } from './outcome.ts';
+import { hasFailed, resultsOf, type ShardReport } from './outcome.ts';
 import { formatReport } from './report.ts';
 import type { CommandContext } from '../command-context.ts';
 import { UsageError } from '../usage-error.ts';
@@ -15,7 +15,7 @@ const SOME_FAIL = 1;
  * Checks that a requested plot has data.
  * @throws UsageError if a picture is requested and there is nothing to draw
  */
-export function checkPlot({ plot }: Pick<Outputs, 'plot'>, sweeps: Report['sweeps']): void {
+export function checkPlot({ plot }: Pick<Outputs, 'plot'>, sweeps: ShardReport['sweeps']): void {
   if (plot !== undefined && sweeps.length === 0)
     throw new UsageError('There is nothing to plot. Use "sweep" to vary a parameter, and "plot" to measure a value.');
 }
@@ -25,7 +25,7 @@ export function checkPlot({ plot }: Pick<Outputs, 'plot'>, sweeps: Report['sweep
  * @returns the exit code
  */
 export function writeReports(
-  report: Report,
+  report: ShardReport,
   { json, junit, plot }: Outputs,
   { writeFile, print }: CommandContext,
 ): number {

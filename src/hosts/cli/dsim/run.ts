@@ -20,8 +20,8 @@ import { findUsedWords } from '../../../simulation/scenario/program-words.ts';
 import { expandSweeps, sweepSubjectOf } from '../../../simulation/scenario/sweep.ts';
 import { withProgramFrom } from '../../../programs/own-code/worker-pool.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
-import type { RunOptions } from './options.ts';
-import type { PlacedWord, Report, ReportedSweep, ScenarioOutcome, Subject } from './outcome.ts';
+import type { RunCommandOptions } from './options.ts';
+import type { PlacedWord, ShardReport, ReportedSweep, ScenarioOutcome, ScenarioAtPoint } from './outcome.ts';
 import { checkPlot, writeReports } from './reports.ts';
 import { formatReport } from './report.ts';
 import { INTERRUPTED, type CommandContext } from '../command-context.ts';
@@ -40,7 +40,7 @@ const MAX_BATCHES = 100_000;
  * Runs the scenarios in some files, and reports on them.
  * @returns the exit code
  */
-export async function run(options: RunOptions, context: CommandContext): Promise<number> {
+export async function run(options: RunCommandOptions, context: CommandContext): Promise<number> {
   await registerPacksOf(options.files, context);
   const { subjects, scenes, sweeps } = loadPlan(options, context);
   checkPlot(options, sweeps);
@@ -55,7 +55,7 @@ export async function run(options: RunOptions, context: CommandContext): Promise
     const outcomes = await carryOut(subjects, options, jobs, pool, context);
     const first = isStopped ? -1 : outcomes.findIndex(({ failed }) => failed.length > 0);
     const explained = first < 0 ? {} : await explain(first, outcomes[first]!, options, pool, context);
-    const report: Report = {
+    const report: ShardReport = {
       shard: options.shard,
       sweeps,
       outcomes: outcomes.map((outcome, index) => (index === first ? { ...outcome, ...explained } : outcome)),
@@ -71,13 +71,13 @@ export async function run(options: RunOptions, context: CommandContext): Promise
 
 /** Each point of a scenario's sweep is a scene that runs like any other. */
 interface Plan {
-  readonly subjects: readonly Subject[];
+  readonly subjects: readonly ScenarioAtPoint[];
   readonly scenes: readonly Scene[];
   readonly sweeps: readonly ReportedSweep[];
 }
 
-function loadPlan(options: RunOptions, context: CommandContext): Plan {
-  const subjects: Subject[] = [];
+function loadPlan(options: RunCommandOptions, context: CommandContext): Plan {
+  const subjects: ScenarioAtPoint[] = [];
   const scenes: Scene[] = [];
   const sweeps: ReportedSweep[] = [];
   for (const file of options.files) {
@@ -124,8 +124,8 @@ function read(
 }
 
 async function carryOut(
-  subjects: readonly Subject[],
-  options: RunOptions,
+  subjects: readonly ScenarioAtPoint[],
+  options: RunCommandOptions,
   jobs: number,
   pool: WorkerPool,
   { progress, isWatched }: CommandContext,
@@ -168,7 +168,7 @@ function digestOf({ seeds: _, ...scene }: Scene): string {
 async function explain(
   scene: number,
   { file, title, failed }: ScenarioOutcome,
-  options: RunOptions,
+  options: RunCommandOptions,
   pool: WorkerPool,
   context: CommandContext,
 ): Promise<Partial<Pick<ScenarioOutcome, 'run' | 'story'>>> {

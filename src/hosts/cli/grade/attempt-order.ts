@@ -1,5 +1,5 @@
 /** Tells which of two attempts is the later one, where their names or dates show it. */
-import type { Attempt } from './submissions.ts';
+import type { SubmissionAttempt } from './submissions.ts';
 
 /** Unpacking, copying and cloning date files by the moment of that, so dates closer than this show nothing. */
 const LEAST_MILLISECONDS_APART = 60_000;
@@ -8,7 +8,7 @@ const COUNTED = new Set(['v', 'version', 'attempt', 'try', 'rev']);
 const FINAL = new Set(['final', 'latest']);
 
 /** Whether an attempt is later than another. If their names and their dates disagree, neither is. */
-export function isLater(one: Attempt, other: Attempt): boolean {
+export function isLater(one: SubmissionAttempt, other: SubmissionAttempt): boolean {
   const apart = (one.modifiedAt ?? NaN) - (other.modifiedAt ?? NaN);
   const byDate = Math.abs(apart) >= LEAST_MILLISECONDS_APART ? Math.sign(apart) : 0;
   return byDate + Math.sign(compareNames(one.origin, other.origin)) > 0;

@@ -4,13 +4,13 @@ import { isLater } from './attempt-order.ts';
 import type { Exercise } from './exercise.ts';
 import { pointsOf, type Grade } from './grades.ts';
 import { isShown } from './release.ts';
-import type { Attempt, Code } from './submissions.ts';
+import type { SubmissionAttempt, SubmittedCode } from './submissions.ts';
 
 /** Each attempt costs a run of the visible cases. */
 const MAX_TRIED = 3;
 
 interface Graded {
-  readonly code: Code;
+  readonly code: SubmittedCode;
   readonly grade: Grade;
 }
 
@@ -21,17 +21,17 @@ interface Graded {
  * @param grade grades code on the cases with these ids
  */
 export async function gradeBestAttempt(
-  attempts: readonly Attempt[],
+  attempts: readonly SubmissionAttempt[],
   { cases }: Pick<Exercise, 'cases'>,
-  grade: (code: Code, cases: readonly string[]) => Promise<Grade>,
+  grade: (code: SubmittedCode, cases: readonly string[]) => Promise<Grade>,
 ): Promise<Graded> {
-  const gradeEach = async (some: readonly Attempt[], on: Exercise['cases']): Promise<readonly Graded[]> => {
+  const gradeEach = async (some: readonly SubmissionAttempt[], on: Exercise['cases']): Promise<readonly Graded[]> => {
     const graded: Graded[] = [];
     const ids = on.map(({ id }) => id);
     for (const { code } of some) graded.push({ code, grade: await grade(code, ids) });
     return graded;
   };
-  const countLater = (attempt: Attempt): number => attempts.filter((other) => isLater(other, attempt)).length;
+  const countLater = (attempt: SubmissionAttempt): number => attempts.filter((other) => isLater(other, attempt)).length;
   const tried = attempts.toSorted((one, other) => countLater(one) - countLater(other)).slice(0, MAX_TRIED);
   const visible = cases.filter((each) => isShown(each, 'visible'));
   const trials = visible.length > 0 ? await gradeEach(tried, visible) : [];
@@ -65,6 +65,6 @@ function isPending({ grade }: Graded): boolean {
   return grade.isPending === true;
 }
 
-function originsOf(attempts: readonly Attempt[]): readonly string[] {
+function originsOf(attempts: readonly SubmissionAttempt[]): readonly string[] {
   return attempts.map(({ origin }) => origin);
 }

@@ -1,14 +1,14 @@
 /** Reads and writes CSV files as spreadsheets do. */
 import Papa from 'papaparse';
 
-export type Cell = string | number;
+export type CsvCell = string | number;
 
 export interface Sheet {
   readonly separator: string;
   /** The rows above the header, such as a title. */
-  readonly above?: readonly (readonly Cell[])[];
+  readonly above?: readonly (readonly CsvCell[])[];
   readonly head: readonly string[];
-  readonly rows: readonly (readonly Cell[])[];
+  readonly rows: readonly (readonly CsvCell[])[];
 }
 
 export const CSV_LIMITS = { rows: 250_000, cells: 10_000_000 } as const;
@@ -35,8 +35,8 @@ export function parseCsv(text: string, start = findTopRows(text)[0]?.start ?? 0)
     if (lines.length > CSV_LIMITS.rows || lines.push(row) * length > CSV_LIMITS.cells) throw new TooManyCells();
   });
   const [head = [], ...rows] = lines.map((row) => Array.from({ length }, (_, column) => row[column] ?? ''));
-  const parseRow = (row: readonly string[]): Cell[] => row.map((cell) => parseCell(cell, separator));
-  const above: Cell[][] = [];
+  const parseRow = (row: readonly string[]): CsvCell[] => row.map((cell) => parseCell(cell, separator));
+  const above: CsvCell[][] = [];
   const title = text.slice(0, start).replace(SEPARATOR_HINT, '');
   parseRows(title, separator, (row) => void above.push(parseRow(row.slice(0, row.findLastIndex(Boolean) + 1))));
   return { separator, ...(above.flat().length > 0 && { above }), head, rows: rows.map(parseRow) };
@@ -80,12 +80,12 @@ function parseRows(text: string, separator: string | undefined, take: (row: stri
 }
 
 /** Only what is written back the same becomes a number, so an id keeps its leading zeros. */
-function parseCell(text: string, separator: string): Cell {
+function parseCell(text: string, separator: string): CsvCell {
   const number = Number(text.replace(',', '.'));
   return formatCell(number, separator) === text ? number : text;
 }
 
-function formatCell(cell: Cell, separator: string, quoting: Quoting = 'always'): string {
+function formatCell(cell: CsvCell, separator: string, quoting: Quoting = 'always'): string {
   if (typeof cell === 'number') return String(cell).replace('.', separator === ';' ? ',' : '.');
   const isQuoted = quoting === 'always' || cell.includes(separator) || /["\r\n]/.test(cell);
   return isQuoted ? `"${cell.replaceAll('"', '""')}"` : cell;

@@ -10,7 +10,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { givenInLanguage, type Exercise } from './exercise.ts';
 
 /** A submission's files in one language, which is undefined for TypeScript. */
-export interface Candidate {
+export interface LanguageFiles {
   readonly language: Language | undefined;
   readonly sources: readonly SourceFile[];
 }
@@ -22,9 +22,9 @@ interface Rank {
 }
 
 /** Finds the entry that fits best. A project may also have scripts in another language, or a report's JavaScript. */
-export function findBestEntries(candidates: readonly Candidate[], exercise: Exercise): Rank {
+export function findBestEntries(candidates: readonly LanguageFiles[], exercise: Exercise): Rank {
   const changed = candidates.map((candidate) => withoutLeftovers(candidate, exercise));
-  const search = (among: readonly Candidate[], list: typeof listEntries): Rank | undefined =>
+  const search = (among: readonly LanguageFiles[], list: typeof listEntries): Rank | undefined =>
     among
       .map((candidate) => ({ language: candidate.language, entries: list(candidate, exercise) }))
       .find(({ entries }) => entries.length > 0);
@@ -40,7 +40,7 @@ export function findBestEntries(candidates: readonly Candidate[], exercise: Exer
  * Finds the path of the entry, if there is one.
  * @throws SeveralSolutions
  */
-export function chooseEntry(candidate: Candidate, exercise: Exercise): string | undefined {
+export function chooseEntry(candidate: LanguageFiles, exercise: Exercise): string | undefined {
   const { entries } = findBestEntries([candidate], exercise);
   if (entries.length > 1) throw new SeveralSolutions(entries);
   return entries[0];
@@ -50,7 +50,7 @@ export function chooseEntry(candidate: Candidate, exercise: Exercise): string | 
  * Lists the entry of each attempt in one language, the best first. There are as many attempts as there are versions of
  * one export, because a solution in several files declares each export once. Backups and tests don't count.
  */
-export function listAttempts(candidate: Candidate, exercise: Exercise): readonly string[] {
+export function listAttempts(candidate: LanguageFiles, exercise: Exercise): readonly string[] {
   const { language, sources: changed } = withoutLeftovers(candidate, exercise);
   const isCompiled = (path: string): boolean =>
     path.endsWith('.js') && changed.some((file) => file.path === path.replace(/js$/, 'ts'));
@@ -69,7 +69,7 @@ export function listAttempts(candidate: Candidate, exercise: Exercise): readonly
   return [...new Set([...ranked, ...renamed])].slice(0, Math.max(0, ...versions.map(({ length }) => length)));
 }
 
-function rankAll({ language, sources }: Candidate, exercise: Exercise): readonly string[] {
+function rankAll({ language, sources }: LanguageFiles, exercise: Exercise): readonly string[] {
   const best = listEntries({ language, sources }, exercise);
   const rest = sources.filter(({ path }) => !best.includes(path));
   return best.length > 0 ? [...best, ...rankAll({ language, sources: rest }, exercise)] : [];
@@ -95,14 +95,14 @@ export function starterIn(language: Language | undefined, exercise: Exercise): r
   return (language ? givenInLanguage(exercise, language.id) : exercise).starter;
 }
 
-function listEntries({ language, sources }: Candidate, { id, request }: Exercise): readonly string[] {
+function listEntries({ language, sources }: LanguageFiles, { id, request }: Exercise): readonly string[] {
   if (language) return findEntries(language, sources, request.exports, id).map(({ path }) => path);
   const paths = sources.map(({ path }) => path);
   return findMovedEntries(paths, request.entry, id);
 }
 
 /** Finds a TypeScript solution under another name, which an exercise with one file accepts. */
-function listRenamed({ language, sources }: Candidate, { files, request }: Exercise): readonly string[] {
+function listRenamed({ language, sources }: LanguageFiles, { files, request }: Exercise): readonly string[] {
   const [only, ...others] = sources;
   if (language || files.length > 1 || !only || others.length > 0) return [];
   const words = new Set(only.text.match(/[\w$]+/g));
@@ -110,7 +110,7 @@ function listRenamed({ language, sources }: Candidate, { files, request }: Exerc
 }
 
 /** Leaves out each copy of the starter in which no file has changed. An unchanged entry may lead to changed files. */
-function withoutLeftovers({ language, sources }: Candidate, exercise: Exercise): Candidate {
+function withoutLeftovers({ language, sources }: LanguageFiles, exercise: Exercise): LanguageFiles {
   const starter = starterIn(language, exercise);
   const given = new Map(starter.map(({ path, text }) => [withoutLayout(path, text), path]));
   const originals = new Map(sources.map(({ path, text }) => [path, given.get(withoutLayout(path, text))]));

@@ -1,5 +1,5 @@
 /** Keeps a spreadsheet from reading a student's text as a formula. */
-import { SEPARATORS, type Cell } from './csv.ts';
+import { SEPARATORS, type CsvCell } from './csv.ts';
 
 /** Where a spreadsheet may begin a cell. One that expects another separator ignores our quotes, too. */
 const CELL_START = `[${SEPARATORS.join('')}\\r\\n]`;
@@ -13,7 +13,7 @@ const BEFORE_FORMULA = new RegExp(
 const APOSTROPHE = new RegExp(`(?<=^|${CELL_START})'(?=${FORMULA})`, 'g');
 
 /** Puts an apostrophe before each part of a text that a spreadsheet might read as a formula. */
-export function asText(value: Cell): Cell {
+export function asText(value: CsvCell): CsvCell {
   return typeof value === 'string' ? value.replace(BEFORE_FORMULA, "'") : value;
 }
 

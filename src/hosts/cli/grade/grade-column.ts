@@ -5,9 +5,9 @@
 import { UsageError } from '../usage-error.ts';
 import { formatCsv, type Sheet } from './csv.ts';
 import { pointsOf, type Grades } from './grades.ts';
-import type { Learner } from './handed-in.ts';
+import type { Submitter } from './handed-in.ts';
 import { findMaximum, hasScale, whySkipsCell, whySkipsColumn } from './lms-export.ts';
-import { mergeGrades, type Merged, type Target } from './merge.ts';
+import { mergeGrades, type Merged, type GradeTarget } from './merge.ts';
 import { plainName } from './names.ts';
 import { namesStudents } from './roster.ts';
 import { parseRosterFile, readRosterText } from './roster-file.ts';
@@ -23,7 +23,7 @@ export interface GradeColumn extends Sheet {
 }
 
 /** @throws UsageError */
-export function openGradeColumn(file: string, title: string, learners: readonly Learner[]): GradeColumn {
+export function openGradeColumn(file: string, title: string, learners: readonly Submitter[]): GradeColumn {
   const text = readRosterText(file);
   if (text === undefined)
     throw new UsageError(
@@ -97,7 +97,7 @@ export function fillGradeColumn(
     const cell = sheet.rows[row]![column]!;
     return !isBlank(cell) && readingsOf(cell).length === 0;
   };
-  const target: Target = {
+  const target: GradeTarget = {
     scoreOf: (grade) => Math.round(pointsOf(exercise.cases, grade) * factor * 100) / 100,
     earlierScore: (row) => sheet.rows[row]![column]!,
     hasScore: (row) => !isBlank(target.earlierScore(row)),

@@ -27,14 +27,14 @@ import { openGradeColumn, type GradeColumn } from './grade-column.ts';
 import { openGradebook, type Gradebook } from './gradebook.ts';
 import { formatGradescopeResults } from './gradescope.ts';
 import { isPassed, isUngraded, type Grade, type Grades } from './grades.ts';
-import type { Learner } from './handed-in.ts';
+import type { Submitter } from './handed-in.ts';
 import { findRosterNames } from './matching.ts';
 import { describeCode, withName } from './notes.ts';
 import { describeFirstFailure, formatGradesAsJson, formatGradesAsJunit, formatTable } from './outputs.ts';
 import { selectSubmissions } from './regrade.ts';
 import { noticeOfUnreleased, parseRelease, type Release } from './release.ts';
 import { findSimilarities } from './similar.ts';
-import { readSubmission, readSubmissions, type Code, type Submission } from './submissions.ts';
+import { readSubmission, readSubmissions, type SubmittedCode, type Submission } from './submissions.ts';
 import { markTeams } from './teams.ts';
 
 const GRADE_USAGE = `usage: dsim grade EXERCISE SUBMISSIONS [options]
@@ -253,13 +253,19 @@ async function gradeOne({ code, attempts, isUndecided, ...learner }: Submission,
       code,
       grade: { ...learner, problem: code, cases: [], ...(isUndecided && { isUndecided, isPending: true }) },
     };
-  const grade = (each: Code, cases: readonly string[]): Promise<Grade> => gradeCode(learner, each, cases, work);
+  const grade = (each: SubmittedCode, cases: readonly string[]): Promise<Grade> =>
+    gradeCode(learner, each, cases, work);
   return attempts
     ? gradeBestAttempt(attempts, work.exercise, grade)
     : { code, grade: await grade(code, work.exercise.request.cases) };
 }
 
-async function gradeCode(learner: Learner, code: Code, cases: readonly string[], work: Work): Promise<Grade> {
+async function gradeCode(
+  learner: Submitter,
+  code: SubmittedCode,
+  cases: readonly string[],
+  work: Work,
+): Promise<Grade> {
   const verdict = await work.grader.grade(
     { ...requestFor(code, work), cases },
     { signal: work.signal, onSlowCall: warnOfSlowCalls(learner, work.context) },
@@ -278,7 +284,7 @@ async function gradeCode(learner: Learner, code: Code, cases: readonly string[],
 }
 
 /** Names each method that hangs, once. The grade takes much longer, because every case gets the whole time limit. */
-function warnOfSlowCalls({ learner }: Learner, context: CommandContext): (caseId: string, method?: string) => void {
+function warnOfSlowCalls({ learner }: Submitter, context: CommandContext): (caseId: string, method?: string) => void {
   const named = new Set<string>();
   return (_, method) => {
     if (method === undefined || named.has(method)) return;
@@ -289,7 +295,7 @@ function warnOfSlowCalls({ learner }: Learner, context: CommandContext): (caseId
   };
 }
 
-function requestFor(code: Code, { exercise: { request }, timeLimitFactor }: Work): GradeRequest {
+function requestFor(code: SubmittedCode, { exercise: { request }, timeLimitFactor }: Work): GradeRequest {
   const { limits } = request;
   return {
     ...request,

@@ -2,11 +2,11 @@
 import { existsSync } from 'node:fs';
 import { UsageError } from '../usage-error.ts';
 import { withOurNames } from './column-names.ts';
-import { formatCsv, type Cell, type Sheet } from './csv.ts';
+import { formatCsv, type CsvCell, type Sheet } from './csv.ts';
 import type { Exercise } from './exercise.ts';
 import { hasPoints, pointsOf, type Grade, type Grades } from './grades.ts';
-import type { Learner } from './handed-in.ts';
-import { mergeGrades, type Merged, type Target } from './merge.ts';
+import type { Submitter } from './handed-in.ts';
+import { mergeGrades, type Merged, type GradeTarget } from './merge.ts';
 import { parseRosterFile, readRosterText } from './roster-file.ts';
 import { columnsOfCase, buildScoreSheet, buildDetailedSheet, SUMMARY_COLUMNS } from './spreadsheet.ts';
 
@@ -19,7 +19,7 @@ export interface Gradebook extends Sheet {
   /** What the file calls a column of `head`, if the instructor has retyped its name. */
   readonly titles?: ReadonlyMap<string, string>;
   /** Each row's earlier score for the exercise, even if its columns are gone because the cases have changed. */
-  readonly scores?: readonly Cell[];
+  readonly scores?: readonly CsvCell[];
 }
 
 /** The columns that all exercises in a file share. */
@@ -36,7 +36,7 @@ export function openGradebook(
   exercise: Exercise,
   isUpdate: boolean,
   isBrief = false,
-  learners: readonly Learner[] = [],
+  learners: readonly Submitter[] = [],
 ): Gradebook | undefined {
   if (!existsSync(file) && isUpdate) throw new UsageError(`${file} can't be updated: there is no such file.`);
   const text = readRosterText(file);
@@ -53,7 +53,7 @@ export function readSheet(
   exercise: Exercise,
   isUpdate: boolean,
   isBrief = false,
-  learners: readonly Learner[] = [],
+  learners: readonly Submitter[] = [],
 ): Gradebook {
   const written = parseRosterFile(text, file, learners);
   const head = withOurNames(written.head, namesToRecognize(exercise, written.head, isBrief));
@@ -164,7 +164,7 @@ export function enterGrades(earlier: Gradebook, grades: Grades, isUpdate: boolea
       if (!isTheirs) row[columnOf(name)] = cell;
     }
   };
-  const target: Target = {
+  const target: GradeTarget = {
     scoreOf: (grade) => pointsOf(grades.exercise.cases, grade),
     earlierScore: (row) => earlier.scores?.[row] ?? '',
     hasScore,

@@ -3,12 +3,12 @@ import type { Wording } from '../../../course/grader/languages/wording.ts';
 import { failsCheck } from '../../../course/grader/story.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import type { Exercise } from './exercise.ts';
-import type { Learner } from './handed-in.ts';
+import type { Submitter } from './handed-in.ts';
 import type { Similarities } from './similar.ts';
 import type { Release } from './release.ts';
 
 /** The result of a submission. */
-export interface Grade extends Learner {
+export interface Grade extends Submitter {
   /** The learner's name in the instructor's roster, if it has one. */
   readonly rosterName?: string | undefined;
   /** The reason why nothing could be graded; null if it could. */

@@ -5,7 +5,7 @@ import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 import { decode } from '../../../shared/util/decode.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { joinPath, type Entry, type PackFiles } from '../../../course/pack/files/files.ts';
+import { joinPath, type FolderEntry, type PackFiles } from '../../../course/pack/files/files.ts';
 import { nodeFiles } from '../../../course/pack/files/node-files.ts';
 import { LARGEST_FILE } from '../../../course/grader/exercise-files.ts';
 import { languages } from '../../../course/grader/languages/language.ts';
@@ -39,7 +39,7 @@ export interface HandedFile {
   readonly nameInStarter?: string | undefined;
 }
 
-export interface Learner {
+export interface Submitter {
   readonly learner: string;
   /** The learner's id in the platform's list of grades; undefined if the platform hides it, and without a platform. */
   readonly id?: string | undefined;
@@ -52,16 +52,16 @@ export interface Learner {
   /** Whether the name is that of a group of students. */
   readonly isTeam?: boolean;
   /** The students of a group, if the download names them. */
-  readonly members?: readonly Learner[] | undefined;
+  readonly members?: readonly Submitter[] | undefined;
 }
 
-export interface HandedIn extends Learner {
+export interface HandedIn extends Submitter {
   /** @throws UserError that says why the files can't be listed, and what to do */
   files(): Promise<readonly HandedFile[]>;
 }
 
 /** A file or a folder of a learner. */
-interface Part extends Pick<Entry, 'kind'> {
+interface Part extends Pick<FolderEntry, 'kind'> {
   /** The path among the class's files. */
   readonly path: string;
   /** The learner's own name for the file; empty for a folder with all of their files. */
@@ -94,7 +94,7 @@ export async function readClass(place: string): Promise<readonly HandedIn[]> {
       )
     : new Map<string, never>();
   const parent = withoutArchiveEnding(path.basename(joinPath(files.root, root))).normalize('NFC');
-  const learners = new Map<string, Learner & { readonly unique: string; readonly parts: Part[] }>();
+  const learners = new Map<string, Submitter & { readonly unique: string; readonly parts: Part[] }>();
   for (const { name: storedAs, kind } of entries) {
     const name = plainPath(storedAs);
     const owner = parseOwner(name);
@@ -163,7 +163,7 @@ function mayBeRead({ name, size }: { readonly name: string; readonly size: numbe
   return (isArchive(name) || name.endsWith(GRADESCOPE_NAMES)) && size <= LARGEST_SHARE;
 }
 
-async function listEntries(files: PackFiles, folder: string): Promise<readonly Entry[]> {
+async function listEntries(files: PackFiles, folder: string): Promise<readonly FolderEntry[]> {
   return (await files.list(folder)).filter(({ name }) => !SKIPPED.test(name));
 }
 
@@ -184,7 +184,7 @@ async function findRoot(files: PackFiles, above = '', depth = 0): Promise<string
 }
 
 /** Tells the folder of a class from the project of a single learner. */
-function areLearners(entries: readonly Entry[]): boolean {
+function areLearners(entries: readonly FolderEntry[]): boolean {
   const isProject = entries.some(({ name }) => isCode(name) || name === 'src');
   return !isProject && entries.filter(({ name, kind }) => kind === 'folder' || isArchive(name)).length > 1;
 }

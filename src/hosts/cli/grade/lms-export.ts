@@ -2,7 +2,7 @@
  * What the exports of Canvas and Moodle say about a column, and what their importers skip. The rules are those of
  * Canvas's `lib/gradebook_importer.rb` and Moodle's `mod/assign/feedback/offline/locallib.php`.
  */
-import type { Cell, Sheet } from './csv.ts';
+import type { CsvCell, Sheet } from './csv.ts';
 import { plainName } from './names.ts';
 import { isBlank } from './scores.ts';
 
@@ -14,7 +14,7 @@ export function isCanvasExport(sheet: Sheet): boolean {
 }
 
 /** Canvas has a row with each assignment's maximum, and Moodle's grading worksheet has a column with it. */
-export function findMaximum(sheet: Sheet, column: number): Cell {
+export function findMaximum(sheet: Sheet, column: number): CsvCell {
   return findPointsPossible(sheet)?.[column] ?? cellsUnder(sheet, 'maximum grade').find((cell) => !isBlank(cell)) ?? '';
 }
 
@@ -52,7 +52,7 @@ export function isWorksheet(sheet: Sheet): boolean {
   return ['identifier', 'grade'].every((title) => findColumn(sheet, title) >= 0);
 }
 
-function findPointsPossible({ rows }: Sheet): readonly Cell[] | undefined {
+function findPointsPossible({ rows }: Sheet): readonly CsvCell[] | undefined {
   return rows.find((row) => row.some((cell) => /^\s*points\s+possible\s*$/i.test(String(cell))));
 }
 
@@ -60,7 +60,7 @@ function findColumn({ head }: Sheet, title: string): number {
   return head.findIndex((each) => plainName(each) === title);
 }
 
-function cellsUnder(sheet: Sheet, title: string): readonly Cell[] {
+function cellsUnder(sheet: Sheet, title: string): readonly CsvCell[] {
   const column = findColumn(sheet, title);
   return column < 0 ? [] : sheet.rows.map((row) => row[column]!);
 }

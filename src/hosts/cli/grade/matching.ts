@@ -2,11 +2,11 @@
 import { UsageError } from '../usage-error.ts';
 import type { Sheet } from './csv.ts';
 import { isCanvasExport, isWorksheet } from './lms-export.ts';
-import type { Learner } from './handed-in.ts';
+import type { Submitter } from './handed-in.ts';
 import { lettersOf, mayBeSamePerson, plainName } from './names.ts';
 import { hasId, hasName, studentsIn, type Student } from './roster.ts';
 
-export interface Match {
+export interface RosterMatch {
   /** One student, or the members of a group. With a doubt, these are the students whose work it might be. */
   readonly students: readonly Student[];
   readonly isGroup?: boolean;
@@ -23,12 +23,12 @@ const ANONYMOUS = /^participant\b/i;
  * The rows of each learner who has any: by their group, by their id, or else by their name.
  * @throws UsageError if several rows fit one student, because a guess could give a grade to the wrong one
  */
-export function matchRows(sheet: Sheet, learners: readonly Learner[]): ReadonlyMap<Learner, Match> {
+export function matchRows(sheet: Sheet, learners: readonly Submitter[]): ReadonlyMap<Submitter, RosterMatch> {
   const students = studentsIn(sheet);
   const groups = matchGroups(students, learners);
   const people = learners.filter((each) => !groups.has(each)).flatMap((each) => each.members ?? [each]);
   const singles = matchStudents(students, people, isCanvasExport(sheet));
-  const found = new Map<Learner, Match>();
+  const found = new Map<Submitter, RosterMatch>();
   for (const each of learners) {
     const match = groups.get(each) ?? (each.members ? joinMembers(each, singles, students) : singles.get(each));
     if (match) found.set(each, match);
@@ -43,12 +43,12 @@ export function matchRows(sheet: Sheet, learners: readonly Learner[]): ReadonlyM
 }
 
 /** Whether some of these submissions are named after groups of the list. */
-export function hasGroupWork(sheet: Sheet, learners: readonly Learner[]): boolean {
+export function hasGroupWork(sheet: Sheet, learners: readonly Submitter[]): boolean {
   return matchGroups(studentsIn(sheet), learners).size > 0;
 }
 
 /** The learners whose number and name are both in one row of Moodle's grading worksheet. */
-export function findParticipants(sheet: Sheet, learners: readonly Learner[]): readonly Learner[] {
+export function findParticipants(sheet: Sheet, learners: readonly Submitter[]): readonly Submitter[] {
   return [...(isWorksheet(sheet) ? matchRows(sheet, learners) : [])]
     .filter(([learner, { students, doubt }]) => doubt === undefined && hasId(students[0]!, learner))
     .map(([learner]) => learner);
@@ -58,7 +58,7 @@ export function findParticipants(sheet: Sheet, learners: readonly Learner[]): re
  * The learners' names as the roster spells them. Namesakes are left out, because their own names tell them apart.
  * @throws UsageError if several rows fit a learner
  */
-export function findRosterNames(sheet: Sheet, learners: readonly Learner[]): ReadonlyMap<Learner, string> {
+export function findRosterNames(sheet: Sheet, learners: readonly Submitter[]): ReadonlyMap<Submitter, string> {
   const names = [...matchRows(sheet, learners)]
     .filter(([{ isTeam }, { isGroup, doubt }]) => !isTeam && !isGroup && doubt === undefined)
     .map(([learner, { students }]) => [learner, students[0]!.name] as const);
@@ -69,9 +69,12 @@ function isAmong(students: readonly Student[]): (student: Student) => boolean {
   return (student) => students.includes(student);
 }
 
-function matchGroups(students: readonly Student[], learners: readonly Learner[]): ReadonlyMap<Learner, Match> {
+function matchGroups(
+  students: readonly Student[],
+  learners: readonly Submitter[],
+): ReadonlyMap<Submitter, RosterMatch> {
   const groups = [...new Set(students.map(({ group }) => group))].filter((group) => group !== '');
-  const found = new Map<Learner, Match>();
+  const found = new Map<Submitter, RosterMatch>();
   for (const each of learners) {
     // A folder's name may have lost the punctuation of the group's.
     const [name, letters] = [plainName(each.learner), lettersOf(each.learner)];
@@ -88,17 +91,17 @@ function matchGroups(students: readonly Student[], learners: readonly Learner[])
 
 /** Combines the rows of a group's members with those in which the group was graded before. */
 function joinMembers(
-  { learner, members = [] }: Learner,
-  singles: ReadonlyMap<Learner, Match>,
+  { learner, members = [] }: Submitter,
+  singles: ReadonlyMap<Submitter, RosterMatch>,
   all: readonly Student[],
-): Match | undefined {
-  const isCertain = (member: Learner): boolean => singles.has(member) && singles.get(member)!.doubt === undefined;
+): RosterMatch | undefined {
+  const isCertain = (member: Submitter): boolean => singles.has(member) && singles.get(member)!.doubt === undefined;
   const own = members.filter(isCertain).flatMap((member) => singles.get(member)!.students);
   const earlier = all.filter((student) => student.learner === plainName(learner));
   const students = [...new Set([...own, ...earlier])];
   if (students.length === 0) return members.map((member) => singles.get(member)).find(Boolean);
   // A row that only has the group's name stands for all of its members.
-  const isListed = (member: Learner): boolean =>
+  const isListed = (member: Submitter): boolean =>
     earlier.some((student) => mayBeSamePerson(student.name, member.learner));
   const unmatched = members
     .filter((member) => !isCertain(member) && !isListed(member))
@@ -109,11 +112,11 @@ function joinMembers(
 /** @param isCanvas whether the list is from Canvas, which files a group's work under the id of one member */
 function matchStudents(
   students: readonly Student[],
-  learners: readonly Learner[],
+  learners: readonly Submitter[],
   isCanvas: boolean,
-): ReadonlyMap<Learner, Match> {
-  const found = new Map<Learner, Match>();
-  const owners = new Map<Learner, readonly Student[]>();
+): ReadonlyMap<Submitter, RosterMatch> {
+  const found = new Map<Submitter, RosterMatch>();
+  const owners = new Map<Submitter, readonly Student[]>();
   for (const each of learners) {
     const numbered = students.filter((student) => hasId(student, each));
     if (numbered.length === 0) continue;
@@ -128,7 +131,7 @@ function matchStudents(
     else found.set(each, { students: [...numbered, ...named], doubt: describeConflict(numbered[0]!, each, named) });
   }
   // A roster may have the university's ids, which say nothing about the platform's.
-  const isNamesake = (student: Student, { id }: Learner): boolean =>
+  const isNamesake = (student: Student, { id }: Submitter): boolean =>
     id !== undefined && student.ids.length > 0 && (owners.size > 0 || student.learner !== '');
   const rules: readonly (typeof hasId)[] = [
     (student, each) => owners.get(each)?.includes(student) ?? false,
@@ -149,11 +152,11 @@ function matchStudents(
   return found;
 }
 
-function mayBeCalled(student: Student, { learner }: Learner): boolean {
+function mayBeCalled(student: Student, { learner }: Submitter): boolean {
   return ANONYMOUS.test(learner) || mayBeSamePerson(student.name || student.learner, learner);
 }
 
-function describeConflict({ name, learner }: Student, { id }: Learner, named: readonly Student[]): string {
+function describeConflict({ name, learner }: Student, { id }: Submitter, named: readonly Student[]): string {
   const conflict = `The id ${id} belongs to ${name || learner || 'another student'}`;
   return named.length > 0
     ? `${conflict}, but the name is in another row. Check whose work it is.`

@@ -2,17 +2,17 @@
  * Merges grades into a class list. A cell gets a score only if we know whose work it is, and which work counts. Every
  * other cell stays as it was.
  */
-import type { Cell, Sheet } from './csv.ts';
+import type { CsvCell, Sheet } from './csv.ts';
 import { nameOf, type Grade } from './grades.ts';
 import { matchRows } from './matching.ts';
 import { studentsIn } from './roster.ts';
 import { isBlank, readingsOf } from './scores.ts';
 
 /** The place of an exercise's grades in a list. Rows are given by their index. */
-export interface Target {
+export interface GradeTarget {
   scoreOf(grade: Grade): number;
   /** The score that a row had before. */
-  earlierScore(row: number): Cell;
+  earlierScore(row: number): CsvCell;
   /** Whether a row has a score that still counts. That of other cases than today's doesn't. */
   hasScore(row: number): boolean;
   /** Why a row can't take a score, as a sentence; undefined if it can. */
@@ -28,7 +28,7 @@ export interface Target {
 
 export interface Merged {
   /** The scores that have replaced another. */
-  readonly changes: readonly { readonly name: string; readonly from: Cell; readonly to: number }[];
+  readonly changes: readonly { readonly name: string; readonly from: CsvCell; readonly to: number }[];
   /** The students whose score wasn't entered. It is missing if they have none yet. */
   readonly withheld: readonly {
     readonly name: string;
@@ -47,7 +47,7 @@ export interface Merged {
 const NO_ROW = 'No row clearly fits this submission, so enter the score yourself.';
 
 /** @param isUpdate whether only a part of the class is graded, so that nobody counts as absent */
-export function mergeGrades(sheet: Sheet, grades: readonly Grade[], target: Target, isUpdate: boolean): Merged {
+export function mergeGrades(sheet: Sheet, grades: readonly Grade[], target: GradeTarget, isUpdate: boolean): Merged {
   const matches = matchRows(sheet, grades);
   const changes: Merged['changes'][number][] = [];
   const withheld: Merged['withheld'][number][] = [];

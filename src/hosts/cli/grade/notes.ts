@@ -3,7 +3,7 @@ import { folderOf } from '../../../course/grader/languages/projects/layout.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { Exercise } from './exercise.ts';
 import type { Grade } from './grades.ts';
-import type { Code } from './submissions.ts';
+import type { SubmittedCode } from './submissions.ts';
 
 const TIES = {
   latest: 'It was a tie in the visible cases, so the later attempt counts.',
@@ -29,7 +29,10 @@ export function withName(grade: Grade, rosterName: string | undefined): Grade {
   return { ...grade, notes: [note, ...(grade.notes ?? [])] };
 }
 
-export function describeCode({ entry, language, sources }: Code, { inLanguages }: Exercise): readonly string[] {
+export function describeCode(
+  { entry, language, sources }: SubmittedCode,
+  { inLanguages }: Exercise,
+): readonly string[] {
   // Another attempt's files may be among the sources.
   const given = sources.flatMap(({ path, nameInStarter: name }) =>
     name !== undefined && [name, folderOf(entry) + name].includes(path) ? [name] : [],

@@ -6,7 +6,7 @@ import { streamTo } from '../standard-streams.ts';
 import { UsageError } from '../usage-error.ts';
 import { withOurNames } from './column-names.ts';
 import { CSV_LIMITS, TooManyCells, type Sheet } from './csv.ts';
-import type { Learner } from './handed-in.ts';
+import type { Submitter } from './handed-in.ts';
 import { namesStudents, parseRoster } from './roster.ts';
 
 /** The largest file, which leaves room for a term of detailed grades. */
@@ -40,7 +40,7 @@ function decodeRoster(bytes: Uint8Array, file: string): string {
  * The table in a file's text.
  * @throws UsageError if it is too large, or if no column says who a row is about
  */
-export function parseRosterFile(text: string, file: string, learners: readonly Learner[]): Sheet {
+export function parseRosterFile(text: string, file: string, learners: readonly Submitter[]): Sheet {
   const sheet = parseWithinLimits(text, file, learners);
   if (!namesStudents(withOurNames(sheet.head, ['learner'])))
     throw new UsageError(
@@ -49,7 +49,7 @@ export function parseRosterFile(text: string, file: string, learners: readonly L
   return sheet;
 }
 
-function parseWithinLimits(text: string, file: string, learners: readonly Learner[]): Sheet {
+function parseWithinLimits(text: string, file: string, learners: readonly Submitter[]): Sheet {
   try {
     return parseRoster(text, learners);
   } catch (error) {

@@ -2,7 +2,7 @@
 import { withOurNames } from './column-names.ts';
 import { findTopRows, parseCsv, type Sheet } from './csv.ts';
 import { withoutApostrophes } from './formulas.ts';
-import type { Learner } from './handed-in.ts';
+import type { Submitter } from './handed-in.ts';
 import { lettersOf, plainName } from './names.ts';
 
 const COLUMNS = {
@@ -38,7 +38,7 @@ export interface Student {
  * Finds the table in a file. Its header is the first row under which one of the learners is listed, or that has our
  * grades. A title such as "ID,CS 101" only looks like a header, and so does a student's row such as "Ada,Student".
  */
-export function parseRoster(text: string, learners: readonly Learner[]): Sheet {
+export function parseRoster(text: string, learners: readonly Submitter[]): Sheet {
   const heads = findTopRows(text).filter(({ cells }) => namesStudents(withOurNames(cells, ['learner'])));
   const hasGrades = heads.find(
     ({ cells }) => cells.includes('learner') && cells.some((cell) => cell.endsWith('remark')),
@@ -85,11 +85,11 @@ export function studentsIn({ head, rows }: Sheet): readonly Student[] {
   });
 }
 
-export function hasId({ ids, sisIds }: Student, { id }: Learner): boolean {
+export function hasId({ ids, sisIds }: Student, { id }: Submitter): boolean {
   return id !== undefined && (ids.includes(plainName(id)) || sisIds.includes(plainName(id)));
 }
 
-export function hasName(student: Student, { learner }: Learner): boolean {
+export function hasName(student: Student, { learner }: Submitter): boolean {
   return student.learner === plainName(learner) || student.names.includes(lettersOf(learner));
 }
 

@@ -1,6 +1,6 @@
 /** Finds submissions that are nearly the same, even if their layout and names differ. */
 import { isCode } from '../../../course/grader/learner-files.ts';
-import { buildOutline, RUN, runsInBoth, type Outline } from '../../../course/pack/exercises/outline.ts';
+import { buildOutline, RUN, runsInBoth, type CodeOutline } from '../../../course/pack/exercises/outline.ts';
 import { givenInLanguage, type Exercise, type Given } from './exercise.ts';
 import type { Submission } from './submissions.ts';
 
@@ -86,13 +86,13 @@ const MIN_RUNS = 60;
 const MAX_PLACES = 3;
 
 /** The share of the longer submission that also occurs in the other one. */
-function shareOf(one: Outline, other: Outline): number {
+function shareOf(one: CodeOutline, other: CodeOutline): number {
   const longest = Math.max(one.runs.size, other.runs.size);
   if (Math.min(one.runs.size, other.runs.size) < MIN_RUNS) return 0;
   return runsInBoth(one, other) / longest;
 }
 
-function compareOutlines(one: Outline, other: Outline): Similarity {
+function compareOutlines(one: CodeOutline, other: CodeOutline): Similarity {
   const found: { readonly length: number; readonly place: readonly [string, string] }[] = [];
   let end = 0;
   for (const [run, start] of one.runs) {
@@ -117,7 +117,7 @@ function compareOutlines(one: Outline, other: Outline): Similarity {
 /**
  * Formats the file and lines of a run of tokens. It stops at the end of the file if the run continues in the next one.
  */
-function placeOf({ tokens }: Outline, start: number, length: number): string {
+function placeOf({ tokens }: CodeOutline, start: number, length: number): string {
   const { file, line } = tokens[start]!;
   const last = tokens.slice(start, start + length).findLast((token) => token.file === file)!;
   return last.line === line ? `${file}:${line}` : `${file}:${line}-${last.line}`;

@@ -4,7 +4,7 @@ import { findEntries } from '../../../course/grader/languages/projects/project.t
 import { listCaptures } from '../../../course/grader/languages/source-text.ts';
 import { resolveImport } from '../../../course/grader/realm/program.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
-import { isStarter, starterIn, type Candidate } from './entry.ts';
+import { isStarter, starterIn, type LanguageFiles } from './entry.ts';
 import type { Exercise } from './exercise.ts';
 
 export interface SubmittedFile extends SourceFile {
@@ -17,7 +17,7 @@ const IMPORT = /\b(?:from|import|require)\s*\(?\s*['"](\.[^'"]*)/g;
 const DECLARATION = /^(?:\w+ )*(?:class|interface|record|enum|type|func) (\w+)/gm;
 
 /** The missing files, for each folder in which the learner has changed one of the exercise's files. */
-export function findMissingFiles(candidate: Candidate, exercise: Exercise): readonly SubmittedFile[] {
+export function findMissingFiles(candidate: LanguageFiles, exercise: Exercise): readonly SubmittedFile[] {
   const { language, sources } = candidate;
   const starter = starterIn(language, exercise);
   if (starter.length < 2) return [];
@@ -77,7 +77,7 @@ function followImports(
 }
 
 /** Whether a project in another language has a file's content elsewhere. A second copy could break its build. */
-function isReplaced(file: SubmittedFile, { language, sources }: Candidate, { request }: Exercise): boolean {
+function isReplaced(file: SubmittedFile, { language, sources }: LanguageFiles, { request }: Exercise): boolean {
   const { name, ext } = path.posix.parse(file.path);
   if (sources.some((each) => `/${each.path}`.endsWith(`/${name}${ext}`) || `/${each.path}`.includes(`/${name}/`)))
     return true;

@@ -19,15 +19,15 @@ import {
   listAttempts,
   SeveralSolutions,
   starterIn,
-  type Candidate,
+  type LanguageFiles,
 } from './entry.ts';
 import { givenInLanguage, type Exercise } from './exercise.ts';
-import { readClass, readOne, type HandedFile, type HandedIn, type Learner } from './handed-in.ts';
+import { readClass, readOne, type HandedFile, type HandedIn, type Submitter } from './handed-in.ts';
 import { findFormerNames } from './numbered-files.ts';
 import { detectOtherExercise } from './other-exercise.ts';
 import { findMissingFiles, type SubmittedFile } from './starter-files.ts';
 
-export interface Code {
+export interface SubmittedCode {
   /** The file with the exports. It keeps its own name, so learners recognize it. */
   readonly entry: string;
   /** The language of the code, which is TypeScript by default. */
@@ -35,19 +35,19 @@ export interface Code {
   readonly sources: readonly SubmittedFile[];
 }
 
-export interface Attempt {
-  readonly code: Code;
+export interface SubmissionAttempt {
+  readonly code: SubmittedCode;
   /** The entry's path among the files that were handed in. */
   readonly origin: string;
   /** When the attempt was last changed, in milliseconds since 1970, if that is known. */
   readonly modifiedAt?: number | undefined;
 }
 
-export interface Submission extends Learner {
+export interface Submission extends Submitter {
   /** The solution, or the reason why there is nothing to grade, with a remedy. */
-  readonly code: Code | string;
+  readonly code: SubmittedCode | string;
   /** All attempts, if there are several. The first one fits best, and has `code`. */
-  readonly attempts?: readonly Attempt[];
+  readonly attempts?: readonly SubmissionAttempt[];
   /** Whether the reason is that the instructor has to choose among several solutions. */
   readonly isUndecided?: boolean;
 }
@@ -84,7 +84,7 @@ export function readSubmission(place: string, exercise: Exercise): Promise<Submi
 }
 
 /** The code in a learner's own copy, which may still be the starter. @throws UsageError */
-export async function readCopy(place: string, exercise: Exercise): Promise<Code> {
+export async function readCopy(place: string, exercise: Exercise): Promise<SubmittedCode> {
   try {
     return (await extractBest(await readFiles(readOne(place).files, exercise), exercise)).code;
   } catch (error) {
@@ -95,7 +95,7 @@ export async function readCopy(place: string, exercise: Exercise): Promise<Code>
 /** A learner's files, and the code among them in each language. */
 interface Files {
   readonly all: readonly HandedFile[];
-  readonly candidates: readonly Candidate[];
+  readonly candidates: readonly LanguageFiles[];
 }
 
 /**
@@ -104,7 +104,7 @@ interface Files {
  */
 async function readFiles(handedIn: HandedIn['files'], exercise: Exercise): Promise<Files> {
   let all = (await handedIn()).toSorted(byPath);
-  const candidates: Candidate[] = [];
+  const candidates: LanguageFiles[] = [];
   for (const language of [undefined, ...languages]) {
     const own = all.filter((file) => (language ? isCodeIn(language, file.path) : LEARNER_FILE.test(file.path)));
     const read = await readNeeded(own);
@@ -142,7 +142,10 @@ async function loadSubmission({ files, ...learner }: HandedIn, exercise: Exercis
 }
 
 /** Dates each attempt by its newest file. In a folder that attempts share, only their entries tell them apart. */
-function withDates(attempts: readonly Attempt[], all: readonly HandedFile[]): Promise<readonly Attempt[]> {
+function withDates(
+  attempts: readonly SubmissionAttempt[],
+  all: readonly HandedFile[],
+): Promise<readonly SubmissionAttempt[]> {
   const dated = attempts.map(async (attempt) => {
     const folder = folderOf(attempt.origin);
     const others = attempts.filter((other) => other !== attempt).map(({ origin }) => folderOf(origin));
@@ -162,9 +165,9 @@ function withDates(attempts: readonly Attempt[], all: readonly HandedFile[]): Pr
  * Extracts every attempt that differs from the others, the best fit first.
  * @throws UserError that says why there is nothing to grade
  */
-async function extractAttempts(files: Files, exercise: Exercise): Promise<readonly Attempt[]> {
+async function extractAttempts(files: Files, exercise: Exercise): Promise<readonly SubmissionAttempt[]> {
   const best = extractBest(files, exercise);
-  const attempts: Attempt[] = await best.then(
+  const attempts: SubmissionAttempt[] = await best.then(
     (attempt) => [attempt],
     (error: unknown) => (error instanceof SeveralSolutions ? Promise.reject(error) : []),
   );
@@ -179,10 +182,11 @@ async function extractAttempts(files: Files, exercise: Exercise): Promise<readon
   return attempts.length > 0 ? attempts : [await best];
 }
 
-function isSameAttempt(one: Attempt, other: Attempt): boolean {
-  const entryOf = ({ code }: Attempt): string | undefined => code.sources.find(({ path }) => path === code.entry)?.text;
+function isSameAttempt(one: SubmissionAttempt, other: SubmissionAttempt): boolean {
+  const entryOf = ({ code }: SubmissionAttempt): string | undefined =>
+    code.sources.find(({ path }) => path === code.entry)?.text;
   const isIn =
-    ({ code }: Attempt) =>
+    ({ code }: SubmissionAttempt) =>
     (file: SourceFile) =>
       code.sources.some(({ text }) => text === file.text);
   // An attempt's sources include those of another one in a subfolder, so files of the same name are compared, too.
@@ -197,7 +201,7 @@ function isSameAttempt(one: Attempt, other: Attempt): boolean {
 }
 
 /** @throws UserError that says why there is nothing to grade */
-function extractBest({ all, candidates }: Files, exercise: Exercise): Promise<Attempt> {
+function extractBest({ all, candidates }: Files, exercise: Exercise): Promise<SubmissionAttempt> {
   return extract(all, findBestEntries(candidates, exercise).language, exercise);
 }
 
@@ -207,7 +211,7 @@ function extract(
   language: Language | undefined,
   exercise: Exercise,
   entry?: string,
-): Promise<Attempt> {
+): Promise<SubmissionAttempt> {
   return language
     ? readProject(all, language, inLanguage(exercise, language), entry)
     : readTypeScript(all, exercise, entry);
@@ -218,7 +222,7 @@ async function readProject(
   language: Language,
   exercise: Exercise,
   chosen?: string,
-): Promise<Attempt> {
+): Promise<SubmissionAttempt> {
   const files = all.filter((file) => isProjectFile(language, file.path));
   const sources = await readNeeded(files, language.entry);
   const code = sources.filter((file) => isCodeIn(language, file.path));
@@ -235,7 +239,11 @@ async function readProject(
   throw explainMissingEntry(all, code, exercise);
 }
 
-async function readTypeScript(all: readonly HandedFile[], exercise: Exercise, chosen?: string): Promise<Attempt> {
+async function readTypeScript(
+  all: readonly HandedFile[],
+  exercise: Exercise,
+  chosen?: string,
+): Promise<SubmissionAttempt> {
   const { entry } = exercise.request;
   const scripts = all.filter((file) => LEARNER_FILE.test(file.path));
   const files = await readNeeded(scripts, entry);

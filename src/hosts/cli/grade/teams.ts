@@ -1,7 +1,7 @@
 /** Recognizes the submissions of groups, and keeps their numbers from being taken for those of students. */
 import { listed } from '../../../shared/util/text.ts';
 import type { Sheet } from './csv.ts';
-import type { Learner } from './handed-in.ts';
+import type { Submitter } from './handed-in.ts';
 import { isCanvasExport } from './lms-export.ts';
 import { findParticipants, hasGroupWork } from './matching.ts';
 import { inLine } from './outputs.ts';
@@ -13,7 +13,7 @@ import { lookLikeTeams } from './platforms.ts';
  * confirms gets a folder to upload.
  * @param sheet the class list, if there is one
  */
-export function markTeams<Each extends Learner>(
+export function markTeams<Each extends Submitter>(
   submissions: readonly Each[],
   sheet: Sheet | undefined,
   { teams = false, feedback }: { readonly teams?: boolean; readonly feedback?: string },

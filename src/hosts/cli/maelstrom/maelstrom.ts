@@ -1,7 +1,7 @@
 /** `dsim maelstrom PROGRAM`: runs a program written for Maelstrom, and judges it. */
 import { SECOND } from '../../../engine/sim/time.ts';
 import { createLauncher } from '../../../programs/runtime/launch.ts';
-import type { Clock, Launch } from '../../../programs/runtime/program.ts';
+import type { ProgramClock, Launch } from '../../../programs/runtime/program.ts';
 import { realClock } from '../../../programs/runtime/real-clock.ts';
 import { runProgram } from '../../../programs/maelstrom/run.ts';
 import { storedProgramRun } from '../../../programs/maelstrom/stored.ts';
@@ -16,7 +16,7 @@ const EXIT_CODES = { holds: 0, violated: 1, undecided: 3 } as const;
 type Terminal = Pick<CommandContext, 'print' | 'complain' | 'writeFile' | 'progress' | 'onInterrupt'>;
 
 /** Where programs run, and in which time. */
-type Machine = (command: readonly [string, ...string[]]) => { readonly launch: Launch; readonly clock: Clock };
+type Machine = (command: readonly [string, ...string[]]) => { readonly launch: Launch; readonly clock: ProgramClock };
 
 const thisMachine: Machine = (command) => ({ launch: createLauncher(command, process.cwd()), clock: realClock() });
 

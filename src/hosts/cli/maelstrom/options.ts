@@ -3,7 +3,7 @@ import { LEVEL_NAMES } from '../../../engine/check/transactions/levels.ts';
 import { Random } from '../../../engine/sim/random.ts';
 import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import { drawFaults, FAULTS } from '../../../programs/maelstrom/faults.ts';
-import type { Order } from '../../../programs/maelstrom/order.ts';
+import type { RunOrder } from '../../../programs/maelstrom/order.ts';
 import { WORKLOADS } from '../../../programs/maelstrom/workloads/workloads.ts';
 import {
   DISTRIBUTIONS,
@@ -95,7 +95,7 @@ function asPath(file: string): string {
  * The run that the command line's options ask for.
  * @throws UsageError
  */
-export function buildOrder(values: Values): Order {
+export function buildOrder(values: Values): RunOrder {
   if (values.workload === undefined)
     throw new UsageError(`Name a --workload: ${namesOf(WORKLOAD_NAMES).join(', ')}.\n\n${USAGE}`);
   const workload = WORKLOADS[parseChoice('workload', namesOf(WORKLOAD_NAMES), values.workload)];

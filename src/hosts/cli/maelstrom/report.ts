@@ -1,6 +1,6 @@
 /** What `dsim maelstrom` says about a run, to people and to programs. */
 import { counted } from '../../../shared/util/numbers.ts';
-import type { Order } from '../../../programs/maelstrom/order.ts';
+import type { RunOrder } from '../../../programs/maelstrom/order.ts';
 import type { MaelstromResult } from '../../../programs/maelstrom/run.ts';
 import type { WorkloadJudgment } from '../../../programs/maelstrom/workloads/workload.ts';
 import { coveredLine } from '../../../simulation/scenario/coverage.ts';
@@ -43,7 +43,7 @@ function lostRows(lost: WorkloadJudgment['lost'] = {}): readonly (readonly [name
   return isCut ? [...rows, ['', `--json has all that was lost, on ${counted(all.length, 'node')}`]] : rows;
 }
 
-export function dataOf({ workload, seed }: Order, { judgment, statistics, record }: MaelstromResult): unknown {
+export function dataOf({ workload, seed }: RunOrder, { judgment, statistics, record }: MaelstromResult): unknown {
   const { verdict, message, lost, numbers = [] } = judgment;
   return {
     workload: workload.name,

@@ -7,12 +7,12 @@ import type * as vscode from 'vscode';
 import type { VsCode } from '../host.ts';
 import { asMcpJson, type ServerCommand } from './other-assistants.ts';
 
-export type Places = Pick<vscode.ExtensionContext, 'extension' | 'extensionUri' | 'globalStorageUri'>;
+export type McpLocations = Pick<vscode.ExtensionContext, 'extension' | 'extensionUri' | 'globalStorageUri'>;
 
 /** Writes the launcher, and returns the command that starts it. */
 export async function installLauncher(
   { env, workspace, UIKind, Uri }: VsCode,
-  { extension, extensionUri, globalStorageUri }: Places,
+  { extension, extensionUri, globalStorageUri }: McpLocations,
 ): Promise<ServerCommand> {
   const launcher = Uri.joinPath(globalStorageUri, 'dsim.mjs');
   await workspace.fs.createDirectory(globalStorageUri);
@@ -22,7 +22,7 @@ export async function installLauncher(
   return chooseCommand([launcher.fsPath, 'mcp', ...editor]);
 }
 
-export async function copyMcpConfiguration(vscode: VsCode, places: Places): Promise<void> {
+export async function copyMcpConfiguration(vscode: VsCode, places: McpLocations): Promise<void> {
   const { env, l10n, window } = vscode;
   const dsim = await installLauncher(vscode, places);
   await env.clipboard.writeText(asMcpJson(dsim));

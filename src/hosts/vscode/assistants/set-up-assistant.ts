@@ -2,10 +2,10 @@
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import type { VsCode } from '../host.ts';
-import { copyMcpConfiguration, installLauncher, type Places } from './mcp-setup.ts';
+import { copyMcpConfiguration, installLauncher, type McpLocations } from './mcp-setup.ts';
 import { OTHER_ASSISTANTS, SKILL, type OtherAssistant } from './other-assistants.ts';
 
-export async function setUpAssistant(vscode: VsCode, places: Places, home = homedir()): Promise<void> {
+export async function setUpAssistant(vscode: VsCode, places: McpLocations, home = homedir()): Promise<void> {
   const { l10n, window } = vscode;
   const items: { label: string; detail: string; assistant?: OtherAssistant }[] = [
     ...OTHER_ASSISTANTS.map((assistant) => ({
@@ -21,7 +21,7 @@ export async function setUpAssistant(vscode: VsCode, places: Places, home = home
 }
 
 /** A configuration that exists has the user's other servers and settings, so we never rewrite one. */
-async function setUp(vscode: VsCode, places: Places, assistant: OtherAssistant, home: string): Promise<void> {
+async function setUp(vscode: VsCode, places: McpLocations, assistant: OtherAssistant, home: string): Promise<void> {
   const { env, l10n, window, workspace, Uri } = vscode;
   const { name, skills, file } = assistant;
   const write = async (below: string, bytes: Uint8Array): Promise<void> => {

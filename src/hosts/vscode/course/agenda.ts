@@ -2,7 +2,7 @@
 import { pastInterviews } from '../../../course/interview/past.ts';
 import { isClass } from '../../../course/pack/classes.ts';
 import type { DistributedSystemsTopic } from '../../../course/pack/model.ts';
-import type { Scope } from '../../../course/plan/baseline.ts';
+import type { PlanScope } from '../../../course/plan/baseline.ts';
 import type { Plan } from '../../../course/plan/model.ts';
 import { isDone, isTopicTask, topicOf, type Task } from '../../../course/plan/task.ts';
 import { planAroundToday } from '../../../course/plan/today.ts';
@@ -33,14 +33,14 @@ export async function buildAgenda(
 
 export class Agenda {
   readonly plan: Plan;
-  readonly scope: Scope;
+  readonly scope: PlanScope;
   /** The topics that a student follows instead of a plan; undefined for every other learner. */
   readonly classTopics: readonly DistributedSystemsTopic[] | undefined;
   private readonly toLines: (tasks: readonly Task[]) => PlanLine[];
   /** Each day's lines are built on first use, because most callers only need today's. */
   private readonly linesByDay: PlanLine[][] = [];
 
-  constructor(plan: Plan, scope: Scope, classTopics: Agenda['classTopics'], toLines: Agenda['toLines']) {
+  constructor(plan: Plan, scope: PlanScope, classTopics: Agenda['classTopics'], toLines: Agenda['toLines']) {
     this.plan = plan;
     this.scope = scope;
     this.classTopics = classTopics;

@@ -1,7 +1,7 @@
 /** The search through the whole course, which shows results while the user types. */
 import type * as vscode from 'vscode';
 import { createBehavioralMatcher } from '../../../course/experience/behavioral-search.ts';
-import type { Entry } from '../../../course/pack/search/entries.ts';
+import type { SearchEntry } from '../../../course/pack/search/entries.ts';
 import type { Hit } from '../../../course/pack/search/search.ts';
 import type { Simulator } from '../../../course/pack/model.ts';
 import { simulatorsNamed, simulatorsOf } from '../../../course/pack/simulators.ts';
@@ -9,10 +9,10 @@ import type { VsCode } from '../host.ts';
 import type { FreePlay } from '../panels/simulation/subject.ts';
 import type { CourseIndex } from './course-index.ts';
 
-export type Found = Hit | FreePlay | 'story-bank';
+export type CourseSearchHit = Hit | FreePlay | 'story-bank';
 
 interface HitItem extends vscode.QuickPickItem {
-  readonly found: Found;
+  readonly found: CourseSearchHit;
 }
 
 export class CourseSearch {
@@ -25,7 +25,7 @@ export class CourseSearch {
   }
 
   /** @returns the user's choice; undefined if they cancelled */
-  async ask(): Promise<Found | undefined> {
+  async ask(): Promise<CourseSearchHit | undefined> {
     const { window, l10n } = this.vscode;
     const input = window.createQuickPick<HitItem>();
     input.placeholder = l10n.t('Search the course, or describe a problem: "two cron jobs ran at the same time"');
@@ -33,7 +33,7 @@ export class CourseSearch {
     // yet.
     Object.assign(input, { sortByLabel: false });
     input.busy = true;
-    const chosen = new Promise<Found | undefined>((resolve) => {
+    const chosen = new Promise<CourseSearchHit | undefined>((resolve) => {
       input.onDidAccept(() => resolve(input.selectedItems[0]?.found));
       input.onDidHide(() => resolve(undefined));
     });
@@ -103,7 +103,7 @@ export class CourseSearch {
     };
   }
 
-  private get kinds(): Readonly<Record<Entry['kind'], { readonly icon: string; readonly name: string }>> {
+  private get kinds(): Readonly<Record<SearchEntry['kind'], { readonly icon: string; readonly name: string }>> {
     const { l10n } = this.vscode;
     return {
       term: { icon: 'quote', name: l10n.t('Term') },

@@ -1,5 +1,5 @@
 /** Asks the learner about their interview: its date, its level, its rounds, the company, and their time. */
-import type { Pack, Round } from '../../../course/pack/model.ts';
+import type { Pack, RoundKind } from '../../../course/pack/model.ts';
 import { MAX_MINUTES_PER_DAY, MIN_MINUTES_PER_DAY } from '../../../course/plan/weeks.ts';
 import { DAYS_IN_LEAP_YEAR, daysUntil, parseDateAtNoon } from '../../../course/practice/days.ts';
 import {
@@ -7,7 +7,7 @@ import {
   interviewGoal,
   withDailyMinutes,
   withGoal,
-  type Goal,
+  type InterviewGoal,
 } from '../../../course/progress/preparation.ts';
 import { recommended } from '../../../course/practice/syllabus.ts';
 import { interviewDate, withInterview } from '../../../course/progress/progress.ts';
@@ -99,7 +99,7 @@ function showDateInput(
   });
 }
 
-function askLevel(vscode: VsCode, before: Goal): Promise<Goal['level'] | undefined> {
+function askLevel(vscode: VsCode, before: InterviewGoal): Promise<InterviewGoal['level'] | undefined> {
   const { l10n } = vscode;
   return pickOne(vscode, l10n.t('Which level are you interviewing for?'), before.level, [
     { value: 'mid', label: l10n.t('Mid-level'), description: l10n.t('a design that works') },
@@ -108,7 +108,7 @@ function askLevel(vscode: VsCode, before: Goal): Promise<Goal['level'] | undefin
   ]);
 }
 
-async function askRounds({ window, l10n }: VsCode, before: Goal): Promise<readonly Round[] | undefined> {
+async function askRounds({ window, l10n }: VsCode, before: InterviewGoal): Promise<readonly RoundKind[] | undefined> {
   const rounds = [
     { value: 'design', label: l10n.t('System design'), description: l10n.t('one system in 45 minutes') },
     { value: 'technical', label: l10n.t('Technical questions'), description: l10n.t('how things work, and why') },
@@ -131,7 +131,7 @@ async function askRounds({ window, l10n }: VsCode, before: Goal): Promise<readon
 }
 
 /** Only companies that change the plan are offered. */
-async function askCompany(vscode: VsCode, before: Goal, packs: readonly Pack[]): Promise<string | undefined> {
+async function askCompany(vscode: VsCode, before: InterviewGoal, packs: readonly Pack[]): Promise<string | undefined> {
   const { l10n } = vscode;
   const companies = [...new Set(recommended(packs).flatMap(({ company }) => company ?? []))];
   if (companies.length === 0) return '';

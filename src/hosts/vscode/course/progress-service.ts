@@ -1,6 +1,6 @@
 /** The learner's progress in VS Code's global state, which all windows share and Settings Sync transfers. */
 import type * as vscode from 'vscode';
-import type { Journal } from '../../../course/progress/progress-journal.ts';
+import type { WindowJournal } from '../../../course/progress/progress-journal.ts';
 import { ProgressStore, SYNCED_KEYS } from '../../../course/progress/progress-store.ts';
 import type { Progress } from '../../../course/progress/progress.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
@@ -28,7 +28,7 @@ export class ProgressService implements Disposable {
     vscode: VsCode,
     memento: SyncedMemento,
     clock: () => number = Date.now,
-    journal?: Journal,
+    journal?: WindowJournal,
     predictions: Kept = memento,
     pictures: Kept = memento,
   ) {

@@ -4,7 +4,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
 import { notesIn, withNote, withNoteChanged } from '../../../design/drawing/board/notes.ts';
 import { withPasted } from '../../../design/drawing/board/pasting.ts';
-import { readDraft, withMorePlaces, withoutPlace, type Draft } from '../../../design/drawing/board/places.ts';
+import { readDraft, withMorePlaces, withoutPlace, type BoardDraft } from '../../../design/drawing/board/places.ts';
 import { withArrow, withBox, withoutBox } from '../../../design/drawing/editing/editing.ts';
 import { detectFormat } from '../../../design/drawing/import/formats.ts';
 import { importDrawing } from '../../../design/drawing/import/import.ts';
@@ -27,15 +27,15 @@ export function withNewBox(text: string, { kind: named, label, from, frame }: Ac
 
 /** The draft with something new, and with its place if it has one. */
 export function placeAddition(
-  draft: Draft,
+  draft: BoardDraft,
   { text, id }: Added,
   { at, size }: Pick<Action<'frame'>, 'at' | 'size'>,
-): Draft {
+): BoardDraft {
   return withMorePlaces({ ...draft, text }, at ? [{ id, ...at, size }] : []);
 }
 
 /** A flowchart, also in a Markdown fence, or a drawing of Excalidraw or draw.io is copied in. Other text becomes a note. */
-export function applyPaste(draft: Draft, edit: Action<'paste'>): Draft {
+export function applyPaste(draft: BoardDraft, edit: Action<'paste'>): BoardDraft {
   const { text } = draft;
   const source = detectFormat(edit.text)
     ? importDrawing(edit.text)
@@ -45,7 +45,7 @@ export function applyPaste(draft: Draft, edit: Action<'paste'>): Draft {
 }
 
 /** A box as a note, or a note as a box, in the same place. */
-export function applyConversion(draft: Draft, { id, from, to }: Action<'convert'>): Draft {
+export function applyConversion(draft: BoardDraft, { id, from, to }: Action<'convert'>): BoardDraft {
   const { text, places } = draft;
   const rest = withoutPlace(draft, id);
   const chart = parseFlowchart(text);

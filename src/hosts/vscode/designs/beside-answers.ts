@@ -1,6 +1,6 @@
 /** What the page shows of a drawing beside an answer. */
 import { AS_DRAWN } from '../../../shared/contract/design/challenge.ts';
-import type { Edit } from '../../../shared/contract/design/design.ts';
+import type { DesignEdit } from '../../../shared/contract/design/design.ts';
 import { conditionsOf } from '../../../course/pack/design-questions/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import { buildPlacement } from '../../../design/checks/challenges/race-placement.ts';
@@ -20,7 +20,7 @@ const FIRST_SKETCH = 'flowchart LR\n  users[Users] --> api[API]\n  api --> db[(D
  * @param approach what the candidate has said about the drawing
  * @throws UserError with a message for people if the edit is impossible
  */
-export function buildAnswerDrawing(written: string, edit: Edit | null, question: Question, approach = AS_DRAWN) {
+export function buildAnswerDrawing(written: string, edit: DesignEdit | null, question: Question, approach = AS_DRAWN) {
   const before = detectFormat(written) ? importDrawing(written) : written;
   const text = edit ? applyEdit(before, edit, FIRST_SKETCH) : before;
   const challenges = ('challenges' in question && question.challenges) || [];

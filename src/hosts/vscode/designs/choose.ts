@@ -13,7 +13,7 @@ import type { DesignSubject } from './subject.ts';
 /** The search of the workspace reads no more files than this, besides the open ones. */
 const MAX_FILES = 1_000;
 
-export interface Choice extends vscode.QuickPickItem {
+export interface ChosenDrawing extends vscode.QuickPickItem {
   readonly file: vscode.Uri;
   readonly drawing: Drawing;
 }
@@ -46,7 +46,7 @@ export async function chooseDesign(vscode: VsCode, file?: vscode.Uri, index?: nu
     return { file: document.uri.toString(), index: drawing.index };
   }
   const fresh = { label: l10n.t('New Design…'), alwaysShow: true };
-  const chosen = await window.showQuickPick<Choice | Importable | typeof fresh>(
+  const chosen = await window.showQuickPick<ChosenDrawing | Importable | typeof fresh>(
     Promise.all([designsInWorkspace(vscode), importables(vscode)]).then((found) => [...found.flat(), fresh]),
     { placeHolder: l10n.t('Which design do you want to run?'), matchOnDescription: true },
   );
@@ -68,9 +68,9 @@ export async function chooseRival(
   file: vscode.Uri,
   own: Drawing,
   earlier?: string,
-): Promise<Choice | undefined> {
+): Promise<ChosenDrawing | undefined> {
   const { window, l10n } = vscode;
-  const isOwnFile = (choice: Choice): boolean => isSameFile(choice.file, file);
+  const isOwnFile = (choice: ChosenDrawing): boolean => isSameFile(choice.file, file);
   const [all, onDisk] = await Promise.all([designsInWorkspace(vscode), read(vscode, file)]);
   const others = all.filter((choice) => !isOwnFile(choice) || choice.drawing.index !== own.index);
   const saved = findDesigns(vscode, onDisk)
@@ -92,7 +92,7 @@ export async function chooseRival(
   });
 }
 
-export async function designsInWorkspace(vscode: VsCode): Promise<readonly Choice[]> {
+export async function designsInWorkspace(vscode: VsCode): Promise<readonly ChosenDrawing[]> {
   const { workspace } = vscode;
   const found = await workspace.findFiles('**/*.{md,markdown,mmd,mermaid}', '**/node_modules/**', MAX_FILES);
   const documents = [...workspace.textDocuments];
@@ -111,7 +111,7 @@ async function importables({ workspace }: VsCode): Promise<readonly Importable[]
     .map((uri) => ({ label: uri.path.split('/').at(-1)!, description: workspace.asRelativePath(uri), original: uri }));
 }
 
-function findDesigns({ workspace }: VsCode, file: TextFile): readonly Choice[] {
+function findDesigns({ workspace }: VsCode, file: TextFile): readonly ChosenDrawing[] {
   const description = workspace.asRelativePath(file.uri);
   return (mayHaveDesign(file) ? findDrawings(file) : [])
     .filter(({ text }) => readDesign(text).isDesign)

@@ -2,7 +2,7 @@
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import type { DesignContract, DesignState, RunRef } from '../../../shared/contract/design/design.ts';
-import type { Playback, Snapshot, Trace } from '../../../shared/contract/design/live.ts';
+import type { Playback, Snapshot, RequestTrace } from '../../../shared/contract/design/live.ts';
 import type { Params } from '../../../shared/contract/messaging/protocol.ts';
 import { Throttle } from '../../../shared/contract/messaging/throttle.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
@@ -39,9 +39,9 @@ import {
   type Findings,
 } from './findings.ts';
 import { FlowCheck } from './flow-check.ts';
-import { FollowedDrawing, Place } from './followed.ts';
-import { Job } from './job.ts';
-import { Player } from './player.ts';
+import { FollowedDrawing, DrawingLocator } from './followed.ts';
+import { ReportJob } from './job.ts';
+import { DesignPlayer } from './player.ts';
 import { saveAsPage } from './save-as-page.ts';
 import { savePicture } from './save-picture.ts';
 import type { DesignServices } from './services.ts';
@@ -54,7 +54,11 @@ const PROGRESS_MS = 200;
 const MAX_COMPARED_TEXTS = 6;
 
 /** The overview is quick, so it is measured again. */
-const Saved = v.object({ place: Place, breaks: v.nullable(FoundBreaks), comparison: v.nullable(FoundComparison) });
+const Saved = v.object({
+  place: DrawingLocator,
+  breaks: v.nullable(FoundBreaks),
+  comparison: v.nullable(FoundComparison),
+});
 type Saved = v.InferOutput<typeof Saved>;
 
 /** The results that can be calculated without a run. */
@@ -62,7 +66,7 @@ interface Calculated {
   readonly plan: Plan;
   readonly capacity: CapacityReport;
   readonly snapshot: Snapshot;
-  readonly traces: readonly Trace[];
+  readonly traces: readonly RequestTrace[];
 }
 
 export async function openDesign(
@@ -116,8 +120,8 @@ class DesignContent implements PanelContent<DesignContract> {
   private readonly findings: Findings;
   private readonly disposables = new Disposables();
   private readonly progressed: Throttle;
-  private readonly measuring: Job;
-  private readonly searching: Job;
+  private readonly measuring: ReportJob;
+  private readonly searching: ReportJob;
   private readonly flowCheck: FlowCheck;
   /** The text whose overview was last asked for. */
   private measured: string | undefined;
@@ -126,7 +130,7 @@ class DesignContent implements PanelContent<DesignContract> {
   private readonly fingerprintOf = cacheRecent(fingerprintDesign, MAX_COMPARED_TEXTS);
   /** The text when the panel opened, and whenever it was asked a question since. */
   private readonly milestones: string[];
-  private readonly player: Player;
+  private readonly player: DesignPlayer;
   private progress: Progress | null = null;
 
   constructor(services: DesignServices, subject: DesignSubject, followed: FollowedDrawing, saved: Saved | undefined) {
@@ -136,15 +140,15 @@ class DesignContent implements PanelContent<DesignContract> {
     this.followed = this.disposables.add(followed);
     this.findings = { overview: null, breaks: saved?.breaks ?? null, comparison: saved?.comparison ?? null };
     this.milestones = [followed.drawing.text];
-    this.player = this.disposables.add(new Player(runService));
+    this.player = this.disposables.add(new DesignPlayer(runService));
     this.title = vscode.l10n.t('Design: {0}', followed.drawing.name);
     const changed = this.disposables.add(new vscode.EventEmitter<void>());
     const fire = (): void => changed.fire();
     this.onDidChange = changed.event;
     this.progressed = this.disposables.add(new Throttle(PROGRESS_MS, fire));
-    this.measuring = this.disposables.add(new Job(runService, fire));
-    this.searching = this.disposables.add(new Job(runService, fire));
-    this.flowCheck = this.disposables.add(new FlowCheck(new Job(runService, fire)));
+    this.measuring = this.disposables.add(new ReportJob(runService, fire));
+    this.searching = this.disposables.add(new ReportJob(runService, fire));
+    this.flowCheck = this.disposables.add(new FlowCheck(new ReportJob(runService, fire)));
     this.disposables.add(followed.onDidChange(fire));
   }
 

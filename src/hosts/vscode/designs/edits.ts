@@ -1,5 +1,5 @@
 /** Turns what somebody does in the panel into a new text. */
-import type { Edit, SingleEdit, Target } from '../../../shared/contract/design/design.ts';
+import type { DesignEdit, SingleEdit, Target } from '../../../shared/contract/design/design.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { withArrowLabel } from '../../../design/drawing/board/arrow-labels.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
@@ -11,9 +11,15 @@ import {
   withoutFrame,
 } from '../../../design/drawing/board/frames.ts';
 import { notesIn, withNote, withNoteChanged, type Note } from '../../../design/drawing/board/notes.ts';
-import { readDraft, withoutPlace, withPlaces, writeDraft, type Draft } from '../../../design/drawing/board/places.ts';
+import {
+  readDraft,
+  withoutPlace,
+  withPlaces,
+  writeDraft,
+  type BoardDraft,
+} from '../../../design/drawing/board/places.ts';
 import { withoutVersions, withVersion } from '../../../design/drawing/board/versions.ts';
-import type { Ends } from '../../../design/drawing/editing/comment-edits.ts';
+import type { ArrowEnds } from '../../../design/drawing/editing/comment-edits.ts';
 import {
   withArrow,
   withKind,
@@ -46,7 +52,7 @@ const FIRST_DESIGN = `flowchart LR
  * @param first what a blank drawing begins with
  * @throws UserError with a message for people
  */
-export function applyEdit(written: string, edit: Edit, first = FIRST_DESIGN): string {
+export function applyEdit(written: string, edit: DesignEdit, first = FIRST_DESIGN): string {
   if (edit.action === 'restore') {
     if (written !== edit.from) throw new UserError('The text has just changed.', 'Try again.');
     return edit.to;
@@ -71,9 +77,9 @@ function subjectsOf(edit: SingleEdit): readonly (string | undefined)[] {
   ];
 }
 
-function editedOnce(draft: Draft, edit: SingleEdit, first: string): Draft {
+function editedOnce(draft: BoardDraft, edit: SingleEdit, first: string): BoardDraft {
   const { text } = draft;
-  const rewritten = (changed: string): Draft => ({ ...draft, text: changed });
+  const rewritten = (changed: string): BoardDraft => ({ ...draft, text: changed });
   switch (edit.action) {
     case 'begin':
       return isBlank(text) ? readDraft(first) : draft;
@@ -175,11 +181,11 @@ function expectedFor(name: SettingName): string {
 }
 
 /** Finds arrows by the ends that the panel shows. They may be drawn the other way around. */
-function arrowsIn(text: string, { from, to }: Ends): readonly ArrowReading[] {
+function arrowsIn(text: string, { from, to }: ArrowEnds): readonly ArrowReading[] {
   return readDesign(text).arrows.filter((each) => (each.arrow ?? each).from === from && (each.arrow ?? each).to === to);
 }
 
-const arrowIn = (text: string, ends: Ends): ArrowReading | undefined => arrowsIn(text, ends)[0];
+const arrowIn = (text: string, ends: ArrowEnds): ArrowReading | undefined => arrowsIn(text, ends)[0];
 
 function requireSettingName(name: string): SettingName {
   if (!Object.hasOwn(SETTINGS, name)) throw new UserError(`There is no setting "${name}".`);

@@ -4,17 +4,17 @@ import { FLOW_LIMITS } from '../../../design/flow/engine/check.ts';
 import { assess, type Assessment } from '../../../design/checks/assess.ts';
 import { FLOWS, type RaceCheck } from '../../../design/checks/check.ts';
 import type { Disposable } from '../disposables.ts';
-import type { Job } from './job.ts';
+import type { ReportJob } from './job.ts';
 
 /** Most flows are decided within these states, in less time than a thread takes to start. */
 const WITHOUT_A_THREAD = { ...FLOWS, limits: { ...FLOW_LIMITS, states: 5_000 } };
 
 export class FlowCheck implements Disposable {
-  private readonly job: Job;
+  private readonly job: ReportJob;
   private text: string | undefined;
   private report: FlowReport | null = null;
 
-  constructor(job: Job) {
+  constructor(job: ReportJob) {
     this.job = job;
   }
 

@@ -15,8 +15,8 @@ import { isSavedAs } from './new-document.ts';
 const TYPING_PAUSE_MS = 300;
 
 /** What it takes to find a drawing again. `count` is the number of flowcharts that its file had. */
-export const Place = v.object({ file: v.string(), index: v.number(), text: v.string(), count: v.number() });
-export type Place = v.InferOutput<typeof Place>;
+export const DrawingLocator = v.object({ file: v.string(), index: v.number(), text: v.string(), count: v.number() });
+export type DrawingLocator = v.InferOutput<typeof DrawingLocator>;
 
 export class FollowedDrawing implements Disposable {
   file: vscode.Uri;
@@ -31,7 +31,10 @@ export class FollowedDrawing implements Disposable {
   private readonly disposables = new Disposables();
 
   /** @throws UserError with a message for users if the file or the flowchart doesn't exist */
-  static async open(vscode: VsCode, place: Place | Pick<Place, 'file' | 'index'>): Promise<FollowedDrawing> {
+  static async open(
+    vscode: VsCode,
+    place: DrawingLocator | Pick<DrawingLocator, 'file' | 'index'>,
+  ): Promise<FollowedDrawing> {
     const document = await vscode.workspace.openTextDocument(vscode.Uri.parse(place.file));
     const drawings = findDrawings(document);
     const drawing = 'text' in place ? findSuccessor(place, place.count, drawings) : drawings[place.index];
@@ -66,7 +69,7 @@ export class FollowedDrawing implements Disposable {
     );
   }
 
-  get place(): Place {
+  get place(): DrawingLocator {
     return { file: this.file.toString(), index: this.drawing.index, text: this.drawing.text, count: this.count };
   }
 

@@ -6,7 +6,7 @@ import { scenarioName } from '../../../course/practice/interview.ts';
 import { underConditions } from '../../../design/checks/conditions.ts';
 import { parseFlowchart } from '../../../design/drawing/reading/parser.ts';
 import type { VsCode } from '../host.ts';
-import { designsInWorkspace, type Choice } from './choose.ts';
+import { designsInWorkspace, type ChosenDrawing } from './choose.ts';
 import type { DesignSubject } from './subject.ts';
 import { createDesignFile } from './new-document.ts';
 
@@ -25,7 +25,7 @@ const BLANK = 'flowchart LR\n';
 export async function newDesign(vscode: VsCode, questions: readonly Question[]): Promise<DesignSubject> {
   const { window, workspace, l10n } = vscode;
   const own = await designsInWorkspace(vscode);
-  const chosen = await window.showQuickPick<Start | Choice>(
+  const chosen = await window.showQuickPick<Start | ChosenDrawing>(
     [
       { label: l10n.t('Blank whiteboard'), alwaysShow: true },
       ...own,

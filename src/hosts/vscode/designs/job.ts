@@ -4,7 +4,7 @@ import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import type { Disposable } from '../disposables.ts';
 import type { DesignServices } from './services.ts';
 
-export class Job implements Disposable {
+export class ReportJob implements Disposable {
   /** Why the latest work failed. */
   complaint: string | null = null;
   private readonly runService: DesignServices['runService'];

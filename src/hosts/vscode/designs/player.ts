@@ -1,13 +1,13 @@
 /** Plays runs for the whiteboard, one at a time, and remembers the latest so that it can be opened in full. */
 import type { Playback } from '../../../shared/contract/design/live.ts';
-import type { FaultInjection, Story } from '../../../design/report/live/playback.ts';
+import type { FaultInjection, PlaybackStory } from '../../../design/report/live/playback.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import { designIn } from '../../../design/drawing/reading/read-design.ts';
 import type { Disposable } from '../disposables.ts';
 import type { RowRun } from './findings.ts';
 import type { DesignServices } from './services.ts';
 
-export class Player implements Disposable {
+export class DesignPlayer implements Disposable {
   latest: RowRun | undefined;
   private readonly runService: DesignServices['runService'];
   private pool: WorkerPool | undefined;
@@ -17,7 +17,7 @@ export class Player implements Disposable {
   }
 
   /** Plays a run. Returns null if another run has taken its place. */
-  async play(text: string, of: Story | FaultInjection): Promise<Playback | null> {
+  async play(text: string, of: PlaybackStory | FaultInjection): Promise<Playback | null> {
     const design = designIn(text);
     const pool = await this.runService.create([], 1);
     this.pool?.stop();

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { capitalized, listed } from '../../../shared/util/text.ts';
 import type { Conditions } from '../../../shared/contract/design/conditions.ts';
-import type { Entry } from '../../../course/interview/entry.ts';
+import type { DesignEntry } from '../../../course/interview/entry.ts';
 import {
   consequenceOf,
   type Progress,
@@ -31,7 +31,7 @@ const Result = v.object({
 type Result = v.InferOutput<typeof Result>;
 
 /** The result of trying a design. It is stored, so an old review stays as it was, and its runs still open. */
-export const Tried = v.object({
+export const TriedDesign = v.object({
   /** The design as it was drawn. */
   design: v.string(),
   /** The design's texts with the conditions as comments. */
@@ -41,7 +41,7 @@ export const Tried = v.object({
   /** The verdicts of earlier versions rest on these. */
   flaws: v.optional(v.array(v.unknown())),
 });
-export type Tried = v.InferOutput<typeof Tried>;
+export type TriedDesign = v.InferOutput<typeof TriedDesign>;
 
 const GROWTH = 10;
 
@@ -51,9 +51,9 @@ const GROWTH = 10;
  */
 export async function tryDesign(
   pool: DesignPool,
-  { design, change, conditions = generalConditions(design) }: Entry,
+  { design, change, conditions = generalConditions(design) }: DesignEntry,
   onProgress: (progress: Progress) => void,
-): Promise<Tried | undefined> {
+): Promise<TriedDesign | undefined> {
   // The servers stay those for the usual load.
   const tryOutWith = async (changes: Partial<Conditions>, report?: typeof onProgress): Promise<Tryout | undefined> => {
     const checks = [

@@ -3,15 +3,15 @@ import * as v from 'valibot';
 import type { TryoutsState } from '../../../shared/contract/course/questions.ts';
 import { Throttle } from '../../../shared/contract/messaging/throttle.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { Entry } from '../../../course/interview/entry.ts';
+import type { DesignEntry } from '../../../course/interview/entry.ts';
 import type { Progress, Replay } from '../../../design/report/answers.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
-import { Job } from './job.ts';
+import { ReportJob } from './job.ts';
 import type { DesignServices } from './services.ts';
-import { tryDesign, Tried } from './tried.ts';
+import { tryDesign, TriedDesign } from './tried.ts';
 
 /** The stored results, by the id of the entry. */
-export const SavedTryouts = v.record(v.string(), Tried);
+export const SavedTryouts = v.record(v.string(), TriedDesign);
 export type SavedTryouts = v.InferOutput<typeof SavedTryouts>;
 
 type Services = Pick<DesignServices, 'vscode' | 'runService' | 'openRun'>;
@@ -33,7 +33,7 @@ export async function openReplay(
 export class Tryouts implements Disposable {
   private readonly services: Services;
   private readonly disposables = new Disposables();
-  private readonly job: Job;
+  private readonly job: ReportJob;
   private readonly progressed: Throttle;
   private found: SavedTryouts;
   private progress: Progress | null = null;
@@ -43,7 +43,7 @@ export class Tryouts implements Disposable {
     this.services = services;
     this.found = saved;
     this.progressed = this.disposables.add(new Throttle(PROGRESS_MS, changed));
-    this.job = this.disposables.add(new Job(services.runService, changed));
+    this.job = this.disposables.add(new ReportJob(services.runService, changed));
   }
 
   get saved(): SavedTryouts {
@@ -51,7 +51,7 @@ export class Tryouts implements Disposable {
   }
 
   /** In place of the runs in progress, runs the entries that haven't run yet. @param done called once all have */
-  run(entries: readonly Entry[], done: () => void = () => undefined): void {
+  run(entries: readonly DesignEntry[], done: () => void = () => undefined): void {
     this.cancel();
     const open = this.openAmong(entries);
     if (open.length === 0) return;
@@ -77,7 +77,7 @@ export class Tryouts implements Disposable {
   }
 
   /** @param entries the question's comes first */
-  state(entries: readonly Entry[]): TryoutsState {
+  state(entries: readonly DesignEntry[]): TryoutsState {
     const { isRunning } = this.job;
     return {
       tryouts: this.endedAmong(entries).map(({ change, found: { summary, results } }) => ({
@@ -91,7 +91,7 @@ export class Tryouts implements Disposable {
     };
   }
 
-  async open(entries: readonly Entry[], { tryout, result }: { tryout: number; result: number }): Promise<null> {
+  async open(entries: readonly DesignEntry[], { tryout, result }: { tryout: number; result: number }): Promise<null> {
     const { texts = [], results = [] } = this.endedAmong(entries)[tryout]?.found ?? {};
     const { run, headline = '', details = '' } = results[result] ?? {};
     const text = run && texts[run.text];
@@ -110,22 +110,22 @@ export class Tryouts implements Disposable {
     this.progressed.trigger();
   }
 
-  private of({ id, design }: Entry): Tried | undefined {
+  private of({ id, design }: DesignEntry): TriedDesign | undefined {
     return this.found[id]?.design === design ? this.found[id] : undefined;
   }
 
-  private openAmong(entries: readonly Entry[]): readonly Entry[] {
+  private openAmong(entries: readonly DesignEntry[]): readonly DesignEntry[] {
     return entries.filter((entry) => entry.design !== '' && !this.of(entry));
   }
 
-  private endedAmong(entries: readonly Entry[]) {
+  private endedAmong(entries: readonly DesignEntry[]) {
     return entries.flatMap((entry) => {
       const found = this.of(entry);
       return found ? [{ change: entry.change, found }] : [];
     });
   }
 
-  private gapIn(entries: readonly Entry[]): string | null {
+  private gapIn(entries: readonly DesignEntry[]): string | null {
     if (!entries[0]?.design) return 'You drew no design, so there is nothing to run.';
     const [open] = this.openAmong(entries);
     if (!open) return null;

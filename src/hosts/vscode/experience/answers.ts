@@ -1,7 +1,7 @@
 /** What both panels do with answers: store them, open them in an editor, and get a language model's feedback. */
-import { feedbackPrompt, type Exchange } from '../../../course/experience/feedback.ts';
+import { feedbackPrompt, type QuestionAndAnswer } from '../../../course/experience/feedback.ts';
 import type { Shelf, Work } from '../../../course/experience/work.ts';
-import { LONGEST_ANSWER, type Feedback, type Field } from '../../../shared/contract/interview/experience.ts';
+import { LONGEST_ANSWER, type FeedbackView, type Field } from '../../../shared/contract/interview/experience.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
@@ -12,30 +12,30 @@ import type { Autosave } from './autosave.ts';
 import type { ExperienceServices } from './services.ts';
 
 /** The work that a panel shows now. */
-export interface Shown {
+export interface ShownWork {
   readonly shelf: Shelf<Work>;
   readonly at: number;
   readonly title: string;
   /** The fields that can be changed now. */
   readonly fields: readonly Field[];
   /** The questions and answers that a language model gets to read. */
-  readonly exchanges: readonly Exchange[];
+  readonly exchanges: readonly QuestionAndAnswer[];
 }
 
 export function fieldOf({ texts }: Work, id: string, label: string, hint = ''): Field {
   return { id, label, hint, text: texts[id] ?? '' };
 }
 
-export class Answers implements Disposable {
+export class ExperienceAnswers implements Disposable {
   readonly reader: Reader;
   private readonly services: ExperienceServices;
   private readonly store: Autosave;
-  private readonly shown: () => Shown;
+  private readonly shown: () => ShownWork;
   private readonly changed: () => void;
   private readonly disposables = new Disposables();
   private readonly editor: AnswerEditor;
 
-  constructor(services: ExperienceServices, store: Autosave, shown: () => Shown, changed: () => void) {
+  constructor(services: ExperienceServices, store: Autosave, shown: () => ShownWork, changed: () => void) {
     this.services = services;
     this.store = store;
     this.shown = shown;
@@ -69,7 +69,7 @@ export class Answers implements Disposable {
     };
   }
 
-  feedbackOn({ feedback = '' }: Work): Feedback {
+  feedbackOn({ feedback = '' }: Work): FeedbackView {
     const { state } = this.reader;
     return state && { ...state, text: feedback };
   }
@@ -110,7 +110,7 @@ export class Answers implements Disposable {
     return field;
   }
 
-  private keep({ shelf, at }: Shown, id: string, text: string): void {
+  private keep({ shelf, at }: ShownWork, id: string, text: string): void {
     if (text.length > LONGEST_ANSWER)
       throw new UserError(
         this.services.vscode.l10n.t(

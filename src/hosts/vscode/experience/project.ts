@@ -20,19 +20,19 @@ import {
 } from '../../../course/experience/weak-spots.ts';
 import { PROJECTS, textOf, type Project } from '../../../course/experience/work.ts';
 import { withProjectRehearsed } from '../../../course/progress/preparation.ts';
-import type { Edit } from '../../../shared/contract/design/design.ts';
+import type { DesignEdit } from '../../../shared/contract/design/design.ts';
 import type { ProjectContract, ProjectState } from '../../../shared/contract/interview/experience.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { usualFolder } from '../computer.ts';
 import { viewOfDrawing } from '../../../design/drawing/board/view.ts';
 import { applyEdit } from '../designs/edits.ts';
 import { Replay } from '../designs/findings.ts';
-import { Job } from '../designs/job.ts';
+import { ReportJob } from '../designs/job.ts';
 import { openReplay } from '../designs/tryouts.ts';
 import { Disposables } from '../disposables.ts';
 import { saveFile } from '../files.ts';
 import type { PanelContent } from '../panels/content.ts';
-import { Answers, fieldOf, type Shown } from './answers.ts';
+import { ExperienceAnswers, fieldOf, type ShownWork } from './answers.ts';
 import { Autosave } from './autosave.ts';
 import type { ExperienceServices } from './services.ts';
 
@@ -53,8 +53,8 @@ export class ProjectContent implements PanelContent<ProjectContract> {
   private readonly disposables = new Disposables();
   private readonly changed: vscode.EventEmitter<void>;
   private readonly store: Autosave;
-  private readonly answers: Answers;
-  private readonly job: Job;
+  private readonly answers: ExperienceAnswers;
+  private readonly job: ReportJob;
   private doing = '';
   private wanted: ProjectState['goTo'];
   /** Reading a drawing takes too long to repeat it for each key that is pressed in an answer. */
@@ -69,8 +69,8 @@ export class ProjectContent implements PanelContent<ProjectContract> {
     const changed = (): void => this.changed.fire();
     this.disposables.add(services.next.onDidChange(changed));
     this.store = this.disposables.add(new Autosave(services));
-    this.answers = this.disposables.add(new Answers(services, this.store, () => this.shown, changed));
-    this.job = this.disposables.add(new Job(services.runService, changed));
+    this.answers = this.disposables.add(new ExperienceAnswers(services, this.store, () => this.shown, changed));
+    this.job = this.disposables.add(new ReportJob(services.runService, changed));
     this.methods = {
       ...this.answers.methods(() => this.state()),
       remove: async () => {
@@ -126,7 +126,7 @@ export class ProjectContent implements PanelContent<ProjectContract> {
     return this.store.get(PROJECTS, this.at);
   }
 
-  private get shown(): Shown {
+  private get shown(): ShownWork {
     const { project, at } = this;
     const { name, story, load, goals, questions, probed } = this.viewOf(project);
     const answers = [story, ...questions, ...(probed?.spots ?? [])].map(({ field }) => field);
@@ -188,7 +188,7 @@ export class ProjectContent implements PanelContent<ProjectContract> {
     return project.probed !== undefined && project.probed.input !== this.readingOf(project).input;
   }
 
-  private draw(edit: Edit): Promise<ProjectState> {
+  private draw(edit: DesignEdit): Promise<ProjectState> {
     this.store.change(PROJECTS, this.at, ({ texts }) => ({
       texts: { ...texts, drawing: applyEdit(texts['drawing'] ?? '', edit, FIRST_SKETCH) },
     }));

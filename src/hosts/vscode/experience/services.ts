@@ -4,7 +4,7 @@ import type { ProgressService } from '../course/progress-service.ts';
 import type { WrittenAnswers } from '../course/written-answers.ts';
 import type { VsCode } from '../host.ts';
 import type { LanguageModels } from '../language-model/language-models.ts';
-import type { Found } from '../panels/simulation/subject.ts';
+import type { SearchFinding } from '../panels/simulation/subject.ts';
 import type { RunService } from '../scenario/run-service.ts';
 
 /** What the panels for stories and projects need from the rest of the extension. */
@@ -18,6 +18,6 @@ export interface ExperienceServices {
   readonly runService: Pick<RunService, 'create'>;
   /** Opens a design round as a mock interview. */
   openDesignRound(minutes: 35): Promise<void>;
-  openRun(run: Found): Promise<void>;
+  openRun(run: SearchFinding): Promise<void>;
   choose(): Promise<void>;
 }

@@ -5,7 +5,7 @@ import { followUpPrompt, readFollowUp } from '../../../course/experience/intervi
 import { chooseFollowUps } from '../../../course/experience/points.ts';
 import { chooseQuestions, DESIGN_MINUTES, isFinished, positionIn } from '../../../course/experience/round.ts';
 import { principlesOf, starOf, titleOf, type Principle } from '../../../course/experience/stories.ts';
-import { ROUNDS, STORIES, type Round, type Story } from '../../../course/experience/work.ts';
+import { ROUNDS, STORIES, type BehavioralRound, type Story } from '../../../course/experience/work.ts';
 import type { Pack } from '../../../course/pack/model.ts';
 import { interviewGoal } from '../../../course/progress/preparation.ts';
 import type { StoriesContract, StoriesState } from '../../../shared/contract/interview/experience.ts';
@@ -13,7 +13,7 @@ import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { Disposables } from '../disposables.ts';
 import type { PanelContent } from '../panels/content.ts';
-import { Answers, type Shown } from './answers.ts';
+import { ExperienceAnswers, type ShownWork } from './answers.ts';
 import { Autosave } from './autosave.ts';
 import { fullRoundName } from './choices.ts';
 import type { ExperienceServices } from './services.ts';
@@ -44,7 +44,7 @@ class StoriesContent implements PanelContent<StoriesContract> {
   private readonly disposables = new Disposables();
   private readonly changed: vscode.EventEmitter<void>;
   private readonly store: Autosave;
-  private readonly answers: Answers;
+  private readonly answers: ExperienceAnswers;
   private place: Place;
 
   constructor(services: ExperienceServices, packs: readonly Pack[], place: Place) {
@@ -59,7 +59,7 @@ class StoriesContent implements PanelContent<StoriesContract> {
     this.disposables.add(services.next.onDidChange(() => this.changed.fire()));
     this.store = this.disposables.add(new Autosave(services));
     this.answers = this.disposables.add(
-      new Answers(
+      new ExperienceAnswers(
         services,
         this.store,
         () => this.shown,
@@ -93,7 +93,7 @@ class StoriesContent implements PanelContent<StoriesContract> {
       dismiss: andState(({ step }) => this.dismiss(step)),
       handOver: andState(({ toDesign }) => this.handOver(toDesign)),
       mark: andState(({ point, isMarked }) => {
-        const change = ({ marks }: Story | Round) => ({ marks: setMembership(marks, point, isMarked) });
+        const change = ({ marks }: Story | BehavioralRound) => ({ marks: setMembership(marks, point, isMarked) });
         if (this.place.page === 'story') this.store.change(STORIES, this.place.at, change);
         else this.changeRound(change(this.round));
       }),
@@ -161,7 +161,7 @@ class StoriesContent implements PanelContent<StoriesContract> {
     return this.store.get(STORIES, this.atOf('story'));
   }
 
-  private get round(): Round {
+  private get round(): BehavioralRound {
     return this.store.get(ROUNDS, this.atOf('round'));
   }
 
@@ -171,7 +171,7 @@ class StoriesContent implements PanelContent<StoriesContract> {
     return this.place.at;
   }
 
-  private get shown(): Shown {
+  private get shown(): ShownWork {
     const { at, page } = this.place;
     if (page === 'story') {
       const { story } = this;
@@ -194,7 +194,7 @@ class StoriesContent implements PanelContent<StoriesContract> {
     };
   }
 
-  private titleOf({ design, asked }: Round): string {
+  private titleOf({ design, asked }: BehavioralRound): string {
     const { vscode } = this.services;
     const company = this.principles.find(({ id }) => id === asked[0]?.principle)?.company;
     return design === undefined ? vscode.l10n.t('Behavioral round') : fullRoundName(vscode, company);
@@ -256,7 +256,7 @@ class StoriesContent implements PanelContent<StoriesContract> {
     });
   }
 
-  private goOn(changes: Partial<Round>): void {
+  private goOn(changes: Partial<BehavioralRound>): void {
     this.answers.leave();
     this.changeRound(changes);
   }
@@ -298,12 +298,12 @@ class StoriesContent implements PanelContent<StoriesContract> {
     this.store.change(STORIES, this.place.at, () => ({ texts: starOf(round, `${question}/`) }));
   }
 
-  private changeRound(changes: Partial<Round>): void {
+  private changeRound(changes: Partial<BehavioralRound>): void {
     this.store.change(ROUNDS, this.atOf('round'), () => changes);
   }
 }
 
-function isBlank({ texts }: Story | Round): boolean {
+function isBlank({ texts }: Story | BehavioralRound): boolean {
   return Object.values(texts).every((text) => text.trim() === '');
 }
 

@@ -1,5 +1,5 @@
 /** The pages of the panel of stories, as plain data. */
-import type { Exchange } from '../../../course/experience/feedback.ts';
+import type { QuestionAndAnswer } from '../../../course/experience/feedback.ts';
 import { chooseFollowUps, listPoints } from '../../../course/experience/points.ts';
 import { BEHAVIORAL_MINUTES, followUpsOn, isFinished, pointsOn, positionIn } from '../../../course/experience/round.ts';
 import {
@@ -11,11 +11,11 @@ import {
   type Principle,
   type Star,
 } from '../../../course/experience/stories.ts';
-import { textOf, type Round, type Story, type Work } from '../../../course/experience/work.ts';
+import { textOf, type BehavioralRound, type Story, type Work } from '../../../course/experience/work.ts';
 import type {
   BankView,
   Field,
-  QuestionView,
+  ExperienceQuestionView,
   ReviewView,
   StoryView,
 } from '../../../shared/contract/interview/experience.ts';
@@ -27,7 +27,7 @@ export function viewOfBank(
   { l10n, env }: VsCode,
   principles: readonly Principle[],
   stories: readonly Story[],
-  rounds: readonly Round[],
+  rounds: readonly BehavioralRound[],
 ): Pick<BankView, 'page' | 'stories' | 'rounds' | 'principles'> {
   const detailOf = (story: Story): string => {
     const tags = principles.filter(({ id }) => story.principles.includes(id)).map(({ title }) => title);
@@ -74,7 +74,7 @@ export function viewOfStory(
 }
 
 /** The fields of the question or the follow-up that is open. */
-export function openFields(round: Round): Field[] {
+export function openFields(round: BehavioralRound): Field[] {
   const position = positionIn(round);
   if (!position) return [];
   const followUp = followUpsOn(round, position.question)[position.followUps - 1];
@@ -84,9 +84,9 @@ export function openFields(round: Round): Field[] {
 /** What the panel shows of a round's current question; undefined once all is answered. */
 export function viewOfQuestion(
   { l10n }: VsCode,
-  round: Round,
+  round: BehavioralRound,
   bank: () => readonly Story[],
-): Omit<QuestionView, 'title'> | undefined {
+): Omit<ExperienceQuestionView, 'title'> | undefined {
   const position = positionIn(round);
   if (!position) return undefined;
   const { question, followUps } = position;
@@ -109,7 +109,7 @@ export function viewOfQuestion(
   };
 }
 
-export function viewOfAnswers(round: Round, bank: readonly Story[]): ReviewView['answers'] {
+export function viewOfAnswers(round: BehavioralRound, bank: readonly Story[]): ReviewView['answers'] {
   return round.asked.map(({ question, title }, index) => {
     const star = starOf(round, `${index}/`);
     return {
@@ -131,11 +131,11 @@ export function viewOfAnswers(round: Round, bank: readonly Story[]): ReviewView[
   });
 }
 
-export function exchangesOfStory(story: Story): Exchange[] {
+export function exchangesOfStory(story: Story): QuestionAndAnswer[] {
   return [{ question: 'Tell me about a piece of your work.', answer: told(starOf(story)) }];
 }
 
-export function exchangesOfRound(round: Round): Exchange[] {
+export function exchangesOfRound(round: BehavioralRound): QuestionAndAnswer[] {
   return round.asked.flatMap(({ question, title }, index) => [
     { question: `${question} (${title})`, answer: told(starOf(round, `${index}/`)) },
     ...listReplies(round, index),
@@ -147,7 +147,7 @@ function starFields(work: Work, prefix = ''): Field[] {
 }
 
 /** A story that was told aloud has no parts to show. */
-function saidIn(round: Round, question: number, followUps = Infinity): Exchange[] {
+function saidIn(round: BehavioralRound, question: number, followUps = Infinity): QuestionAndAnswer[] {
   const star = starOf(round, `${question}/`);
   return [
     ...STAR.flatMap(({ id, label }) => (star[id] === '' ? [] : { question: label, answer: star[id] })),
@@ -155,7 +155,7 @@ function saidIn(round: Round, question: number, followUps = Infinity): Exchange[
   ];
 }
 
-function listReplies(round: Round, question: number): Exchange[] {
+function listReplies(round: BehavioralRound, question: number): QuestionAndAnswer[] {
   return followUpsOn(round, question).map(({ field, ask }) => ({ question: ask, answer: textOf(round, field) }));
 }
 

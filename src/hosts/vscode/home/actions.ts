@@ -10,7 +10,7 @@ import type { NextStep } from '../course/next-step.ts';
 import type { VsCode } from '../host.ts';
 
 /** A line of Home with its command. `link` replaces the command with an action's name before the page gets the line. */
-export interface Line {
+export interface HomeLine {
   readonly label: string;
   readonly detail?: string;
   readonly command?: vscode.Command | undefined;
@@ -47,12 +47,12 @@ export class HomeActions {
     return this.offer(name.join(' '), () => this.next.go(toRun));
   }
 
-  link({ label, detail = '', command, action }: Line): HomeLink {
+  link({ label, detail = '', command, action }: HomeLine): HomeLink {
     return { label, detail, action: command ? this.command(command) : (action ?? null) };
   }
 
   /** Links the parts of a sentence, some of which are plain text. */
-  linkAll(parts: readonly (string | Line)[]): HomeLink[] {
+  linkAll(parts: readonly (string | HomeLine)[]): HomeLink[] {
     return parts.map((part) => this.link(typeof part === 'string' ? { label: part } : part));
   }
 

@@ -4,9 +4,9 @@ import { isGap } from '../../../course/progress/weaknesses.ts';
 import { shortTitle } from '../course/plan-lines.ts';
 import type { VsCode } from '../host.ts';
 import type { PathView } from './path.ts';
-import { noteOnNext, type Candidate, type Row } from './standing-row.ts';
+import { noteOnNext, type Candidate, type StandingRowData } from './standing-row.ts';
 
-export function listModuleRows(vscode: VsCode, candidate: Candidate, path: PathView): Row[] {
+export function listModuleRows(vscode: VsCode, candidate: Candidate, path: PathView): StandingRowData[] {
   const { l10n } = vscode;
   const { packs, agenda } = candidate;
   const gaps = agenda.plan.weaknesses.filter(isGap).flatMap(({ topic }) => topic ?? []);

@@ -1,8 +1,8 @@
 /** The topics of a module that the learner's plan has, and where the learner stands in each. */
 import type { CourseModule, DistributedSystemsTopic } from '../../../course/pack/model.ts';
-import { standingOn, tasksOn, type Standing } from '../../../course/plan/standing.ts';
+import { standingOn, tasksOn, type TopicStanding } from '../../../course/plan/standing.ts';
 import { isDone, isStudy, topicOf } from '../../../course/plan/task.ts';
-import { missedQuestions, type Tally } from '../../../course/progress/mastery.ts';
+import { missedQuestions, type DoneCount } from '../../../course/progress/mastery.ts';
 import { itemsInOrder } from '../../../course/progress/steps.ts';
 import type { PathRow, PathStop } from '../../../shared/contract/course/home.ts';
 import { commandOf } from '../commands.ts';
@@ -38,13 +38,13 @@ export class PathView {
     return topics.filter((topic) => tasksOn(scope.counted, topic).length > 0 || (!hasDate && !topic.optional));
   }
 
-  standingOf(topic: Topic): Standing {
+  standingOf(topic: Topic): TopicStanding {
     const { current, missed } = this.progress;
     return standingOn(tasksOn(this.agenda.scope.counted, topic), topic, current, missed.heldAgainst);
   }
 
   /** Counts the plan's tasks in a module, which may be a small part of it. Home and a topic's summary show this count. */
-  tally({ topics }: CourseModule): Tally & { readonly count: string } {
+  tally({ topics }: CourseModule): DoneCount & { readonly count: string } {
     const { l10n } = this.vscode;
     const tasks = topics.flatMap((topic) => tasksOn(this.agenda.scope.settled, topic)).filter(isStudy);
     const [done, of] = [tasks.filter(isDone).length, tasks.length];
@@ -81,7 +81,7 @@ export class PathView {
   }
 
   /** A topic's link opens where the learner left it, or else its missed questions, or else its start. */
-  private commandOf(topic: Topic, { missed }: Standing) {
+  private commandOf(topic: Topic, { missed }: TopicStanding) {
     const { vscode, progress } = this;
     const open = tasksOn(this.agenda.plan.path, topic).find((task) => !isDone(task));
     if (open) return describeTask(vscode, progress.current, open).command;
@@ -90,7 +90,7 @@ export class PathView {
     return first && commandTo(vscode, topic, first);
   }
 
-  private inWords(topic: Topic, { state, missed }: Standing): string {
+  private inWords(topic: Topic, { state, missed }: TopicStanding): string {
     const { l10n } = this.vscode;
     const tasks = tasksOn(this.agenda.scope.counted, topic);
     const isVisit = this.agenda.hasDate && topic.lesson !== null && tasks.every(({ kind }) => kind !== 'learn');

@@ -6,7 +6,7 @@ import type { Catalog } from '../course/catalog.ts';
 import { setDailyTime } from '../course/interview-date.ts';
 import type { VsCode } from '../host.ts';
 import { listUnfinished } from '../panels/interview/unfinished.ts';
-import type { HomeActions, Line } from './actions.ts';
+import type { HomeActions, HomeLine } from './actions.ts';
 import { buildDaysAhead, buildHeading, buildLeftOut, buildToday } from './days.ts';
 import { PathView } from './path.ts';
 import type { HomeServices } from './services.ts';
@@ -24,7 +24,7 @@ export async function buildPlanState(services: HomeServices, actions: HomeAction
   const path = new PathView(vscode, agenda, progress, actions);
   const lastMock = offerLastMock(services, actions, catalog, past);
   const candidate = { packs, progress: current, past, written: written.all, agenda, now, lastMock };
-  const links = (lines: readonly Line[]): HomeLink[] => lines.map((line) => actions.link(line));
+  const links = (lines: readonly HomeLine[]): HomeLink[] => lines.map((line) => actions.link(line));
   const changeTime = {
     label: vscode.l10n.t('Change your time in a day…'),
     detail: '',
@@ -53,7 +53,7 @@ export async function buildPlanState(services: HomeServices, actions: HomeAction
 }
 
 /** Lists the commands of Home's menu. Most have no row in the tree, and no place in a learner's palette. */
-function menuLines({ l10n }: VsCode, hasDate: boolean): Line[] {
+function menuLines({ l10n }: VsCode, hasDate: boolean): HomeLine[] {
   return [
     commandOf('setInterviewDate', hasDate ? l10n.t('Change the date or your time…') : l10n.t('Set an interview date…')),
     commandOf('practice', l10n.t('Practice')),
@@ -74,7 +74,7 @@ function offerLastMock(
   actions: HomeActions,
   catalog: Catalog,
   past: readonly PastInterview[],
-): Line | undefined {
+): HomeLine | undefined {
   const { l10n } = services.vscode;
   const [unfinished] = listUnfinished(services.work, catalog);
   if (unfinished) {

@@ -19,10 +19,10 @@ import { ENOUGH_STORIES } from '../../../course/progress/readiness.ts';
 import { listCountedMocks } from '../../../course/plan/mocks.ts';
 import { commandOf } from '../commands.ts';
 import type { VsCode } from '../host.ts';
-import type { Line } from './actions.ts';
-import { noteOnNext, type Candidate, type Row } from './standing-row.ts';
+import type { HomeLine } from './actions.ts';
+import { noteOnNext, type Candidate, type StandingRowData } from './standing-row.ts';
 
-export function listRoundRows(vscode: VsCode, candidate: Candidate): Row[] {
+export function listRoundRows(vscode: VsCode, candidate: Candidate): StandingRowData[] {
   const { packs, progress, lastMock, agenda } = candidate;
   const hasPlayed = designDrillsOf(packs).some((drill) => drillStanding(progress, drill) !== 'new');
   const { rounds } = withCompanyRounds(interviewGoal(progress), packs);
@@ -41,7 +41,7 @@ export function listRoundRows(vscode: VsCode, candidate: Candidate): Row[] {
   return rows.flatMap((build) => (build && build(vscode, candidate)) || []);
 }
 
-function design(vscode: VsCode, candidate: Candidate): Row | undefined {
+function design(vscode: VsCode, candidate: Candidate): StandingRowData | undefined {
   const { l10n } = vscode;
   const { agenda, lastMock, packs } = candidate;
   const isMock = (task: Task): boolean => task.kind === 'mock' && task.round === 'design';
@@ -59,7 +59,7 @@ function design(vscode: VsCode, candidate: Candidate): Row | undefined {
   };
 }
 
-function drills(vscode: VsCode, candidate: Candidate): Row | undefined {
+function drills(vscode: VsCode, candidate: Candidate): StandingRowData | undefined {
   const { l10n } = vscode;
   const { packs, progress } = candidate;
   const all = designDrillsOf(packs);
@@ -77,7 +77,7 @@ function drills(vscode: VsCode, candidate: Candidate): Row | undefined {
   };
 }
 
-function exercises(vscode: VsCode, { packs, progress }: Candidate): Row | undefined {
+function exercises(vscode: VsCode, { packs, progress }: Candidate): StandingRowData | undefined {
   const { l10n } = vscode;
   const all = topicsOf(packs).flatMap((topic) => topic.exercises);
   if (all.length === 0) return undefined;
@@ -91,7 +91,7 @@ function exercises(vscode: VsCode, { packs, progress }: Candidate): Row | undefi
   };
 }
 
-function coding(vscode: VsCode, candidate: Candidate): Row | undefined {
+function coding(vscode: VsCode, candidate: Candidate): StandingRowData | undefined {
   const { l10n } = vscode;
   const { agenda } = candidate;
   const isCoding = ({ kind }: Task): boolean => kind === 'coding';
@@ -108,7 +108,7 @@ function coding(vscode: VsCode, candidate: Candidate): Row | undefined {
   };
 }
 
-function stories(vscode: VsCode, candidate: Candidate): Row | undefined {
+function stories(vscode: VsCode, candidate: Candidate): StandingRowData | undefined {
   const { l10n } = vscode;
   const { packs, written, agenda } = candidate;
   if (principlesOf(packs).length === 0) return undefined;
@@ -124,7 +124,7 @@ function stories(vscode: VsCode, candidate: Candidate): Row | undefined {
   };
 }
 
-function project(vscode: VsCode, candidate: Candidate): Row {
+function project(vscode: VsCode, candidate: Candidate): StandingRowData {
   const { l10n } = vscode;
   const { written, progress, agenda } = candidate;
   const isWritten = PROJECTS.among(written).some(isPrepared);
@@ -138,7 +138,7 @@ function project(vscode: VsCode, candidate: Candidate): Row {
   };
 }
 
-function technical(vscode: VsCode, { packs, progress, agenda }: Candidate): Row | undefined {
+function technical(vscode: VsCode, { packs, progress, agenda }: Candidate): StandingRowData | undefined {
   const { l10n } = vscode;
   const all = questionsOf(topicsOf(packs)).filter(({ question }) => isInterviewQuestion(question));
   const unanswered = agenda.scope.counted.filter((task) => task.kind === 'say' && !isDone(task)).length;
@@ -150,7 +150,7 @@ function technical(vscode: VsCode, { packs, progress, agenda }: Candidate): Row 
   return row && row.done > 0 ? { ...row, note: [l10n.t('By your own marks')] } : row;
 }
 
-function troubleshooting(vscode: VsCode, { packs, progress }: Candidate): Row | undefined {
+function troubleshooting(vscode: VsCode, { packs, progress }: Candidate): StandingRowData | undefined {
   const { topic } = recommended(packs).find(({ rounds }) => rounds?.includes('troubleshooting')) ?? {};
   if (!topic) return undefined;
   const all = questionsOf([topic]).filter(({ question }) => isPracticed(question));
@@ -173,10 +173,10 @@ function listLatestResults(progress: Progress, questions: readonly TopicQuestion
 
 function describeAnswers(
   { l10n }: VsCode,
-  title: Line,
+  title: HomeLine,
   results: readonly boolean[],
   unanswered: number,
-): Row | undefined {
+): StandingRowData | undefined {
   const [done, of] = [results.filter(Boolean).length, results.length + unanswered];
   return of === 0 ? undefined : { title, done, of, count: l10n.t('{0} of {1} known', done, of), note: [] };
 }

@@ -12,7 +12,7 @@ import type { ClosedPanels } from '../panels/closed-panels.ts';
 import type { ScenePlace } from '../panels/figures/handover.ts';
 import type { InterviewSubject } from '../panels/questions/subject.ts';
 import type { SavedWork } from '../panels/saved-work.ts';
-import type { Threads } from '../panels/simulation/referee.ts';
+import type { RefereeThreads } from '../panels/simulation/referee.ts';
 
 /** What the home panel needs from the rest of the extension. */
 export interface HomeServices {
@@ -23,7 +23,7 @@ export interface HomeServices {
   readonly work: Pick<SavedWork, 'all'>;
   readonly plan: Pick<PlanService, 'agenda' | 'onDidChange'>;
   readonly next: Pick<NextStep, 'open' | 'openItem' | 'step' | 'go'>;
-  readonly runService: Threads;
+  readonly runService: RefereeThreads;
   readonly closed: ClosedPanels;
   readonly copies: Pick<ExerciseCopies, 'contains'>;
   /** Judges each of this workspace's copies of an exercise by its files as they are now. */

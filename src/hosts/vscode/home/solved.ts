@@ -5,10 +5,14 @@ import { isChallenge, stepsOf } from '../../../course/progress/steps.ts';
 import { commandTo } from '../course/item-commands.ts';
 import { kindInWords } from '../course/path-words.ts';
 import type { VsCode } from '../host.ts';
-import type { Line } from './actions.ts';
+import type { HomeLine } from './actions.ts';
 
 /** The solved exercises, flow questions and puzzles, the latest first. */
-export function solvedLines(vscode: VsCode, topics: readonly DistributedSystemsTopic[], progress: Progress): Line[] {
+export function solvedLines(
+  vscode: VsCode,
+  topics: readonly DistributedSystemsTopic[],
+  progress: Progress,
+): HomeLine[] {
   const solved = topics.flatMap((topic) =>
     stepsOf(topic)
       .filter(isChallenge)

@@ -3,11 +3,11 @@ import type { PastInterview } from '../../../course/interview/past.ts';
 import type { Pack } from '../../../course/pack/model.ts';
 import type { Task } from '../../../course/plan/task.ts';
 import { daysLater } from '../../../course/practice/days.ts';
-import type { Tally } from '../../../course/progress/mastery.ts';
+import type { DoneCount } from '../../../course/progress/mastery.ts';
 import type { Progress } from '../../../course/progress/progress.ts';
 import type { Agenda } from '../course/agenda.ts';
 import type { VsCode } from '../host.ts';
-import type { Line } from './actions.ts';
+import type { HomeLine } from './actions.ts';
 
 export interface Candidate {
   readonly packs: readonly Pack[];
@@ -18,14 +18,14 @@ export interface Candidate {
   readonly agenda: Agenda;
   readonly now: number;
   /** Resumes an unfinished interview, or else opens the last design mock's review. */
-  readonly lastMock: Line | undefined;
+  readonly lastMock: HomeLine | undefined;
 }
 
 /** A sentence in which some words are links. */
-export type Note = readonly (string | Line)[];
+export type Note = readonly (string | HomeLine)[];
 
-export interface Row extends Tally {
-  readonly title: Line;
+export interface StandingRowData extends DoneCount {
+  readonly title: HomeLine;
   /** The tally in words, such as "2 of 4 mocks". */
   readonly count: string;
   /** Whether the tally counts attempts, however they went. */

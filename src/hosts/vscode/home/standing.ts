@@ -6,7 +6,7 @@ import type { HomeActions } from './actions.ts';
 import { listModuleRows } from './modules.ts';
 import type { PathView } from './path.ts';
 import { listRoundRows } from './rounds.ts';
-import type { Candidate, Row } from './standing-row.ts';
+import type { Candidate, StandingRowData } from './standing-row.ts';
 
 /** Returns null while the card would only show zeros. */
 export function buildStanding(
@@ -18,7 +18,8 @@ export function buildStanding(
   const { l10n } = vscode;
   const { hasDate, plan, scope } = candidate.agenda;
   const [rounds, modules] = [listRoundRows(vscode, candidate), listModuleRows(vscode, candidate, path)];
-  const hasNews = ({ done, note }: Row): boolean => done > 0 || note.some((part) => typeof part !== 'string');
+  const hasNews = ({ done, note }: StandingRowData): boolean =>
+    done > 0 || note.some((part) => typeof part !== 'string');
   const hasCompletedTopic = candidate.packs
     .flatMap(({ modules }) => modules)
     .flatMap((module) => path.topicsOf(module))
@@ -26,7 +27,7 @@ export function buildStanding(
   if (plan.daysBehind + scope.dropped.length === 0 && !rounds.some(hasNews) && !hasCompletedTopic) return null;
   // Without a date, the modules lead, unless they would be a line of zeros above the practice that has been done.
   const [rows, folded] = hasDate || !hasCompletedTopic ? [rounds, modules] : [modules, rounds];
-  const link = ({ title, note, ...row }: Row): StandingRow => ({
+  const link = ({ title, note, ...row }: StandingRowData): StandingRow => ({
     ...row,
     title: actions.link(title),
     note: actions.linkAll(note),

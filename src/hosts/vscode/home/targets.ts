@@ -3,7 +3,7 @@ import type { Pack } from '../../../course/pack/model.ts';
 import { isDone, type Task } from '../../../course/plan/task.ts';
 import { topicsOf } from '../../../course/practice/syllabus.ts';
 import { resultsOf } from '../../../course/progress/assessment.ts';
-import type { Tally } from '../../../course/progress/mastery.ts';
+import type { DoneCount } from '../../../course/progress/mastery.ts';
 import type { Progress } from '../../../course/progress/progress.ts';
 import { countRightAnswers, meetsTarget, MIN_ANSWERS, TARGETS } from '../../../course/progress/targets.ts';
 import { commandOf } from '../commands.ts';
@@ -11,10 +11,10 @@ import type { Agenda } from '../course/agenda.ts';
 import { describeTask } from '../course/plan-lines.ts';
 import type { VsCode } from '../host.ts';
 import { assessmentInWords } from '../assessment-results.ts';
-import type { Line } from './actions.ts';
+import type { HomeLine } from './actions.ts';
 import type { PathView } from './path.ts';
 
-export type TargetLine = Line & { readonly isMet: boolean };
+export type TargetLine = HomeLine & { readonly isMet: boolean };
 
 interface Learner {
   readonly packs: readonly Pack[];
@@ -95,7 +95,7 @@ function assessmentTargets(vscode: VsCode, { agenda, progress }: Learner): Targe
   });
 }
 
-function shareOf({ done, of }: Tally): number {
+function shareOf({ done, of }: DoneCount): number {
   return done / of;
 }
 

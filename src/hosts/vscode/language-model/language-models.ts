@@ -6,7 +6,7 @@ import { Disposables, type Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
 import { readSetting, settingId } from '../settings.ts';
 import { knownProblem, problemOf } from './problems.ts';
-import { TokenCounter, type Prompt } from './tokens.ts';
+import { TokenCounter, type ChatPrompt } from './tokens.ts';
 
 export interface ModelName {
   /** The model's id with its vendor, because the models of two vendors may have the same id. */
@@ -14,9 +14,9 @@ export interface ModelName {
   readonly name: string;
 }
 
-export interface Request {
+export interface ModelRequest {
   /** Versions of the prompt, the fullest first. The model gets the first one that fits its limit. */
-  readonly prompts: Iterable<Prompt>;
+  readonly prompts: Iterable<ChatPrompt>;
   /** Aborting it stops the model. */
   readonly signal: AbortSignal;
   /** Called with the input tokens of each request that has ended, unless the model refused it. */
@@ -87,7 +87,7 @@ export class LanguageModels implements Disposable {
    * Call it only after the user has agreed to what is sent. VS Code may ask them as well.
    * @throws UserError that says in one sentence why there is no answer
    */
-  async ask(id: string, request: Request): Promise<string> {
+  async ask(id: string, request: ModelRequest): Promise<string> {
     const { l10n } = this.vscode;
     const [only, ...others] = this.names ? this.modelsWith(this.meant.get(id) ?? id) : [];
     if (!only) throw new UserError(l10n.t('This language model is no longer available.'));
@@ -154,7 +154,7 @@ export class LanguageModels implements Disposable {
   }
 
   /** Sends the fullest prompt that fits the model's limit. Returns undefined if no version of the prompt fits. */
-  private async askWithinLimit(model: vscode.LanguageModelChat, request: Request): Promise<string | undefined> {
+  private async askWithinLimit(model: vscode.LanguageModelChat, request: ModelRequest): Promise<string | undefined> {
     const tokens = new TokenCounter(model);
     // Some providers don't know the limits of their models.
     let limit = model.maxInputTokens > 0 ? model.maxInputTokens : Infinity;
@@ -183,7 +183,11 @@ export class LanguageModels implements Disposable {
     return undefined;
   }
 
-  private async send(model: vscode.LanguageModelChat, messages: Prompt, { signal, onText }: Request): Promise<string> {
+  private async send(
+    model: vscode.LanguageModelChat,
+    messages: ChatPrompt,
+    { signal, onText }: ModelRequest,
+  ): Promise<string> {
     const { CancellationTokenSource, LanguageModelTextPart, l10n } = this.vscode;
     const justification = l10n.t('It interviews you and reviews the answers that you send.');
     const source = new CancellationTokenSource();

@@ -8,7 +8,7 @@ import {
   gapsInReview,
   readReview,
   reviewPrompts,
-  type Review,
+  type ModelReview,
   type ReviewRequest,
 } from '../../../course/interview/review.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
@@ -49,9 +49,9 @@ export class Reader implements Disposable {
   }
 
   /** @param done gets the review, unless the answers are gone by then */
-  read(model: string, request: ReviewRequest, done: (review: Review) => Promise<void>): void {
+  read(model: string, request: ReviewRequest, done: (review: ModelReview) => Promise<void>): void {
     const complaint = this.vscode.l10n.t("The language model didn't send a usable review.");
-    const task: Task<Review> = {
+    const task: Task<ModelReview> = {
       prompts: reviewPrompts(request),
       gaps: (reply) => gapsInReview([reply], request),
       parse: (replies) => readReview(replies, request),

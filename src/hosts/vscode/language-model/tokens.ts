@@ -1,7 +1,7 @@
 /** Counts the tokens of a request, because a model refuses one that exceeds its limit. */
 import type * as vscode from 'vscode';
 
-export type Prompt = vscode.LanguageModelChatMessage[];
+export type ChatPrompt = vscode.LanguageModelChatMessage[];
 
 /** Providers wrap each message in a few tokens of their own. */
 const TOKENS_AROUND = 8;
@@ -17,13 +17,13 @@ export class TokenCounter {
     this.model = model;
   }
 
-  async fits(prompt: Prompt, limit: number): Promise<boolean> {
+  async fits(prompt: ChatPrompt, limit: number): Promise<boolean> {
     // No token is shorter than a byte, so most prompts fit without a question to the provider.
     const bytes = textsOf(prompt).reduce((sum, text) => sum + new TextEncoder().encode(text).length + TOKENS_AROUND, 0);
     return bytes <= limit || (await this.count(prompt)) <= limit;
   }
 
-  async count(prompt: Prompt): Promise<number> {
+  async count(prompt: ChatPrompt): Promise<number> {
     let tokens = 0;
     for (const text of textsOf(prompt)) {
       const own = this.counted.get(text) ?? (await this.countText(text));
@@ -43,6 +43,6 @@ export class TokenCounter {
 }
 
 /** Returns the contents of a prompt's messages as JSON, because they are lists of parts. */
-function textsOf(prompt: Prompt): string[] {
+function textsOf(prompt: ChatPrompt): string[] {
   return prompt.map(({ content }) => JSON.stringify(content));
 }

@@ -21,7 +21,7 @@ import { canKeep, type ClosedPanels } from './closed-panels.ts';
 import { viewType, type PanelContent, type PanelKind } from './content.ts';
 import type { ScenePlace } from './figures/handover.ts';
 import type { SavedWork } from './saved-work.ts';
-import { closeHiddenTabs, Placement, type Where } from './placement.ts';
+import { closeHiddenTabs, PanelPlacement, type Where } from './placement.ts';
 import { pack, renderNotice, renderShell, type Address, type Packed } from './shell.ts';
 
 /**
@@ -83,7 +83,7 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
   private readonly wanted = new WeakMap<vscode.WebviewPanel, object>();
   private readonly disposables = new Disposables();
   private readonly changed: vscode.EventEmitter<void>;
-  private readonly placement: Placement;
+  private readonly placement: PanelPlacement;
   /** The script and the style of its page. */
   private bundle: Promise<[Packed | Address, Packed | Address]> | undefined;
   /** A new object for each request, even for the same subject. */
@@ -93,7 +93,7 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
   constructor(environment: PanelEnvironment, kind: PanelKind<C, Subject>) {
     this.environment = environment;
     this.kind = kind;
-    this.placement = new Placement(environment.vscode, (panel) => mustStay(this.openPanels.get(panel)?.content));
+    this.placement = new PanelPlacement(environment.vscode, (panel) => mustStay(this.openPanels.get(panel)?.content));
     this.changed = this.disposables.add(new environment.vscode.EventEmitter<void>());
     this.disposables.add(
       environment.vscode.window.registerWebviewPanelSerializer(viewType(kind.name), {

@@ -62,7 +62,7 @@ import { Mentioned, type MentionedServices } from './lesson/mentioned.ts';
 import { mockListPanel, type MockListSubject } from './mock-list/kind.ts';
 import { mockRunPanel } from './mock-run/kind.ts';
 import { questionListPanel } from './question-list/kind.ts';
-import type { Found, SimulationSubject } from './simulation/subject.ts';
+import type { SearchFinding, SimulationSubject } from './simulation/subject.ts';
 import { plotsPanel, type PlotsSubject } from './plots/kind.ts';
 import type { PracticeScope } from './questions/practice-scope.ts';
 import type { InterviewSubject, QuestionsSubject } from './questions/subject.ts';
@@ -348,7 +348,7 @@ export function createPanels({
       await design.open(await showQuestionDesign(vscode, question, index), Active);
     },
     // A drawing needs the editor's whole width.
-    openRun: (found: Found) => simulation.open({ found }, questions.column ?? Active),
+    openRun: (found: SearchFinding) => simulation.open({ found }, questions.column ?? Active),
     choose: () => openQuestions(),
   };
   const interviewServices: InterviewServices = {

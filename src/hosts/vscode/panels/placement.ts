@@ -10,7 +10,7 @@ import type { VsCode } from '../host.ts';
  */
 export type Where = vscode.ViewColumn | 'aside';
 
-export class Placement {
+export class PanelPlacement {
   private readonly vscode: VsCode;
   private readonly mustStay: (panel: vscode.WebviewPanel) => boolean;
   /** The panels that were placed here. The editors of files aren't among them, because VS Code places those. */

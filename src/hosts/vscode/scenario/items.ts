@@ -3,9 +3,10 @@
  * are grouped by topic.
  */
 import type * as vscode from 'vscode';
+import type { TextSpan } from '../../../shared/util/text-positions.ts';
 import { isSameFile } from '../../../shared/os/same-file.ts';
-import type { Places } from '../../../simulation/scenario/places.ts';
-import { positionOf, type Span } from '../../../simulation/scenario/problem.ts';
+import type { ScenarioPlaces } from '../../../simulation/scenario/places.ts';
+import { positionOf } from '../../../simulation/scenario/problem.ts';
 import type { FoundTopic } from '../course/catalog.ts';
 import type { VsCode } from '../host.ts';
 
@@ -88,7 +89,7 @@ export class ScenarioItems {
   }
 
   /** Adds the claims with their positions. */
-  resolve(item: vscode.TestItem, text: string, { title, claims }: Places): readonly vscode.TestItem[] {
+  resolve(item: vscode.TestItem, text: string, { title, claims }: ScenarioPlaces): readonly vscode.TestItem[] {
     if (title) item.range = rangeIn(this.vscode, text, title);
     const uri = item.uri!;
     const children = claims.map((claim, index) => {
@@ -124,7 +125,7 @@ export class ScenarioItems {
 }
 
 /** The position of a part of a scenario's text. */
-export function rangeIn({ Range }: VsCode, text: string, { start, end }: Span): vscode.Range {
+export function rangeIn({ Range }: VsCode, text: string, { start, end }: TextSpan): vscode.Range {
   const [from, to] = [positionOf(text, start), positionOf(text, end)];
   return new Range(from.line - 1, from.column - 1, to.line - 1, to.column - 1);
 }

@@ -1,10 +1,10 @@
 /** The results of the latest runs of scenarios, shown at their claims until the text changes. */
 import type * as vscode from 'vscode';
+import type { TextSpan } from '../../../shared/util/text-positions.ts';
 import { identityOf } from '../../../shared/os/same-file.ts';
 import type { SceneFailure } from '../../../engine/scene/failure.ts';
 import { commandLink } from '../command-link.ts';
 import type { Scene } from '../../../engine/scene/scene.ts';
-import type { Span } from '../../../simulation/scenario/problem.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
 import { LANGUAGE } from './files.ts';
@@ -20,9 +20,9 @@ export interface FoundFailure {
 }
 
 /** The result for a claim, or a failure that no claim covers. */
-export interface Mark {
+export interface ClaimMark {
   /** The mark's span in the scenario's text. */
-  readonly at: Span;
+  readonly at: TextSpan;
   /** The failure, or null if the claim holds. */
   readonly found: FoundFailure | null;
   /** Why the runs are no evidence for a claim that holds. */
@@ -35,7 +35,7 @@ export interface ScenarioResult {
   readonly scene: Scene;
   readonly trials: number;
   /** The marks, by the id of the Testing view's item. */
-  readonly marks: ReadonlyMap<string, Mark>;
+  readonly marks: ReadonlyMap<string, ClaimMark>;
 }
 
 export interface OpenableFailure {
@@ -98,7 +98,7 @@ export class ScenarioResults implements Disposable {
   private hint(
     position: vscode.Position,
     id: string,
-    { found, untested }: Mark,
+    { found, untested }: ClaimMark,
     trials: number,
     openCommand: string,
   ): vscode.InlayHint {

@@ -1,6 +1,7 @@
 /** Runs scenarios for the Testing view, one after another, and reports the result of each claim. */
 import { dirname, join } from 'node:path';
 import type * as vscode from 'vscode';
+import type { TextSpan } from '../../../shared/util/text-positions.ts';
 import { userMessageOf } from '../../../shared/contract/messaging/errors.ts';
 import type { CodePlace } from '../../../engine/check/monitor.ts';
 import { reasonFor } from '../../../engine/scene/describe.ts';
@@ -13,11 +14,10 @@ import {
   mergeBatchResults,
   verdictIn,
   type BatchResult,
-  type Tally,
+  type BatchTally,
 } from '../../../simulation/scenario/batch.ts';
 import type { Counterexample } from '../../../simulation/scenario/failing/counterexample.ts';
-import { findPlaces, type Places } from '../../../simulation/scenario/places.ts';
-import type { Span } from '../../../simulation/scenario/problem.ts';
+import { findPlaces, type ScenarioPlaces } from '../../../simulation/scenario/places.ts';
 import { coverageLines, gapsIn } from '../../../simulation/scenario/coverage.ts';
 import { findAbsentWords } from '../../../simulation/scenario/absent-words.ts';
 import { describeProblem } from '../../../simulation/scenario/problem.ts';
@@ -31,7 +31,7 @@ import type { ResultStatus, TestOutcome } from '../testing/result-status.ts';
 import { readScenarioText } from './files.ts';
 import { rangeIn, type ScenarioItems } from './items.ts';
 import { compileAt, withProgram } from './open.ts';
-import { failsIn, type FoundFailure, type Mark, type ScenarioResults } from './results.ts';
+import { failsIn, type FoundFailure, type ClaimMark, type ScenarioResults } from './results.ts';
 
 /** Identifies a scenario's result to the menus. */
 const FAILED_SCENARIO = 'distributedSystemsMastery.scenario';
@@ -116,7 +116,7 @@ interface Subject {
   readonly scenario: vscode.TestItem;
   readonly text: string;
   readonly scene: Scene;
-  readonly places: Places;
+  readonly places: ScenarioPlaces;
   /** The claims' items, in the order of the scene's claims. */
   readonly claims: readonly vscode.TestItem[];
   readonly reported: readonly vscode.TestItem[];
@@ -155,7 +155,7 @@ class ScenarioRun {
     }
   }
 
-  private async try(pool: WorkerPool, size: number): Promise<Tally> {
+  private async try(pool: WorkerPool, size: number): Promise<BatchTally> {
     const { vscode } = this.services;
     const { scene, scenario } = this.subject;
     const share = { ...scene.seeds, step: 1 };
@@ -179,16 +179,16 @@ class ScenarioRun {
     return mergeBatchResults(1, results)[0]!;
   }
 
-  private skip({ done }: Tally): void {
+  private skip({ done }: BatchTally): void {
     const { scenario, reported } = this.subject;
     this.tell(`${scenario.label}: ${this.services.vscode.l10n.t('stopped after {0} runs', done)}`);
     for (const item of [scenario, ...reported]) this.run.skipped(item);
   }
 
-  private async report(pool: WorkerPool, tally: Tally, duration: number): Promise<readonly TestOutcome[]> {
+  private async report(pool: WorkerPool, tally: BatchTally, duration: number): Promise<readonly TestOutcome[]> {
     const { vscode, results } = this.services;
     const { scenario, text, scene, places, claims, reported } = this.subject;
-    const marks = new Map<string, Mark>();
+    const marks = new Map<string, ClaimMark>();
     const outcomes: TestOutcome[] = [];
     const unshown = unshownIn(text, [tally]);
     const wrong = (position: number | null) => unshown.find(({ claim, isFailure }) => isFailure && claim === position);
@@ -238,7 +238,12 @@ class ScenarioRun {
       : outcomes;
   }
 
-  private async message(pool: WorkerPool, tally: Tally, found: FoundFailure, at: Span): Promise<vscode.TestMessage> {
+  private async message(
+    pool: WorkerPool,
+    tally: BatchTally,
+    found: FoundFailure,
+    at: TextSpan,
+  ): Promise<vscode.TestMessage> {
     const { vscode } = this.services;
     const { scenario, text, scene } = this.subject;
     const { l10n } = vscode;
@@ -289,7 +294,10 @@ function linesOf({ story }: Counterexample): readonly string[] {
   return story.map(({ time, text }) => `  ${formatTime(time)}  ${text}`);
 }
 
-function firstFailure({ failed }: Tally, isMeant: (failure: FoundFailure['failure']) => boolean): FoundFailure | null {
+function firstFailure(
+  { failed }: BatchTally,
+  isMeant: (failure: FoundFailure['failure']) => boolean,
+): FoundFailure | null {
   const meant = failed.flatMap(({ seed, failures }) => {
     const position = failures.findIndex(isMeant);
     return position < 0 ? [] : [{ seed, position, failure: failures[position]! }];
@@ -297,7 +305,7 @@ function firstFailure({ failed }: Tally, isMeant: (failure: FoundFailure['failur
   return meant[0] ? { ...meant[0], count: meant.length } : null;
 }
 
-function seedsOf({ failed }: Tally, { failure: { claim } }: FoundFailure): readonly number[] {
+function seedsOf({ failed }: BatchTally, { failure: { claim } }: FoundFailure): readonly number[] {
   return failed.filter(({ failures }) => failures.some((each) => each.claim === claim)).map(({ seed }) => seed);
 }
 
@@ -305,7 +313,7 @@ function createMessageAt(
   vscode: VsCode,
   { uri }: vscode.TestItem,
   text: string,
-  at: Span,
+  at: TextSpan,
   said: string,
 ): vscode.TestMessage {
   const message = new vscode.TestMessage(said);

@@ -2,7 +2,7 @@
  * A store in files, with a copy in the backup. Of a file and its copy, the later one counts, because the user may work in
  * several containers, and outside of them.
  */
-import { packCopy, unpackCopy, type Copy, type Section } from './backup.ts';
+import { packCopy, unpackCopy, type Copy, type BackupSection } from './backup.ts';
 import type { KeptFiles } from './kept-files.ts';
 import type { Kept } from './kept.ts';
 
@@ -11,9 +11,9 @@ const ROUNDING_MS = 0.01;
 
 export class BackedUp implements Kept {
   private readonly files: KeptFiles;
-  private readonly backup: Section;
+  private readonly backup: BackupSection;
 
-  constructor(files: KeptFiles, backup: Section) {
+  constructor(files: KeptFiles, backup: BackupSection) {
     this.files = files;
     this.backup = backup;
   }

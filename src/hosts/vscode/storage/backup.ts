@@ -25,7 +25,7 @@ const Removals = v.array(v.object({ key: v.string(), at: v.number() }));
 type Removal = v.InferOutput<typeof Removals>[number];
 const MAX_REMOVALS = 300;
 
-export interface Section {
+export interface BackupSection {
   /** The stored copies, the latest last. */
   copies(): readonly Copy[];
   /** Replaces the copies of some keys. That may push out copies of this or another section. */
@@ -54,7 +54,7 @@ export class Backup {
   }
 
   /** @param rankOf the copies with the lowest rank are left out first, and among those the oldest */
-  section(name: string, rankOf: (key: string) => number): Section {
+  section(name: string, rankOf: (key: string) => number): BackupSection {
     const [stateKey, removalsKey] = [`backup.${name}`, `backup.${name}.removed`];
     this.ranks.set(stateKey, rankOf);
     const removals = (): readonly Removal[] => {

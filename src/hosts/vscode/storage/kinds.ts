@@ -17,7 +17,7 @@ import { WordsByProgram } from '../scenario/program-words.ts';
 /** How much a value is worth keeping when the backup is full. The lowest rank is left out first. */
 export const RANKS = { replay: 0, conversation: 1, work: 2 } as const;
 
-export interface Kind<Value = unknown> {
+export interface StoredKind<Value = unknown> {
   /** A stored or imported value that doesn't match counts as missing. */
   readonly schema: v.GenericSchema<unknown, Value>;
   /**
@@ -43,7 +43,7 @@ export interface Kind<Value = unknown> {
   readonly formerly?: { readonly prefix: string; convert?(value: unknown): unknown };
 }
 
-const kind = <Value>(declared: Kind<Value>): Kind<Value> => declared;
+const kind = <Value>(declared: StoredKind<Value>): StoredKind<Value> => declared;
 
 /** Data in a format that belongs to a panel, which validates it before showing it. */
 const OfPanel = v.looseObject({});
@@ -118,7 +118,7 @@ export const KINDS = {
 
 export type KindName = keyof typeof KINDS;
 
-export const ALL_KINDS = Object.entries(KINDS) as readonly (readonly [KindName, Kind])[];
+export const ALL_KINDS = Object.entries(KINDS) as readonly (readonly [KindName, StoredKind])[];
 
 /** The kinds that belong to a copy of an exercise, and that earlier versions kept under its folder. */
 export const OF_COPY = ['results', 'rounds', 'revisions', 'failures'] as const satisfies readonly KindName[];

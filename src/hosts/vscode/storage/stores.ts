@@ -1,6 +1,6 @@
 /** The stores for the kinds of data that are kept in files. */
 import { fileJournal } from '../../../course/progress/journal-files.ts';
-import type { Journal } from '../../../course/progress/progress-journal.ts';
+import type { WindowJournal } from '../../../course/progress/progress-journal.ts';
 import type * as vscode from 'vscode';
 import { commandId } from '../commands.ts';
 import { inBackground } from '../errors.ts';
@@ -9,11 +9,11 @@ import { BackedUp } from './backed-up.ts';
 import { Backup } from './backup.ts';
 import { keptFiles } from './kept-files.ts';
 import type { Kept } from './kept.ts';
-import type { Kind } from './kinds.ts';
+import type { StoredKind } from './kinds.ts';
 
 export interface FileStores {
-  readonly journal: Journal | undefined;
-  open(name: string, kind: Kind): Kept;
+  readonly journal: WindowJournal | undefined;
+  open(name: string, kind: StoredKind): Kept;
   catchUp(): Promise<void>;
 }
 

@@ -4,7 +4,7 @@ import type { LearnerRecord } from '../../../course/progress/progress-file.ts';
 import { mergeProgress, NO_PROGRESS, type Progress } from '../../../course/progress/progress.ts';
 import type { ProgressService } from '../course/progress-service.ts';
 import type { Kept } from './kept.ts';
-import { ALL_KINDS, type Kind, type KindName } from './kinds.ts';
+import { ALL_KINDS, type StoredKind, type KindName } from './kinds.ts';
 import type { Stores } from './storage.ts';
 
 export interface LearnerData {
@@ -23,7 +23,7 @@ export function readAll({ storage, progress }: LearnerData): LearnerRecord {
 /** Adds a record to what the learner has. @returns how many of its values are damaged or come from a newer version */
 export async function mergeAll(learner: LearnerData, record: LearnerRecord): Promise<number> {
   let leftOut = 0;
-  const mergeKind = async (name: KindName, kind: Kind): Promise<void> => {
+  const mergeKind = async (name: KindName, kind: StoredKind): Promise<void> => {
     const given = record.data[kind.field ?? name];
     if (!kind.travels || typeof given !== 'object' || given === null) return;
     const entries = Object.entries(given).flatMap(([key, value]) => {
@@ -48,7 +48,7 @@ export async function clearAll(learner: LearnerData): Promise<void> {
 /** The progress changes after the other data, because that change makes every page read all of it again. */
 async function changeAll(
   { progress }: LearnerData,
-  changeKind: (name: KindName, kind: Kind) => Promise<unknown>,
+  changeKind: (name: KindName, kind: StoredKind) => Promise<unknown>,
   changeProgress: (before: Progress) => Progress,
 ): Promise<void> {
   // Each write to VS Code's state is a round trip to the window, unless it's made together with others.
@@ -63,7 +63,7 @@ async function changeAll(
 
 async function mergeEntries(
   kept: Kept,
-  { merge = (own, imported) => own ?? imported, limit = Infinity }: Kind,
+  { merge = (own, imported) => own ?? imported, limit = Infinity }: StoredKind,
   entries: readonly (readonly [string, unknown])[],
   progress: Progress,
 ): Promise<void> {

@@ -3,7 +3,7 @@
  * is neutral, because it says what happened at a line that may be correct. Only a line at fault is red.
  */
 import type * as vscode from 'vscode';
-import { evidenceOf, type Finding } from '../../../course/grader/account/account.ts';
+import { evidenceOf, type EventFinding } from '../../../course/grader/account/account.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import type { CodePlace } from '../../../engine/check/monitor.ts';
 import type { RunRecord } from '../../../engine/sim/recorded-process.ts';
@@ -13,7 +13,7 @@ import { Disposables, type Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
 import { scrollTo } from './reveal.ts';
 
-interface MarkedEvent extends Omit<Finding, 'role'> {
+interface MarkedEvent extends Omit<EventFinding, 'role'> {
   /** Its number in the picture, if it has one. */
   readonly number?: number;
   readonly sentence: string;

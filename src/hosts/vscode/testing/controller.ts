@@ -21,7 +21,7 @@ import { ExerciseItems, type GradableCopy } from './items.ts';
 import { FailingRuns } from './failing-runs.ts';
 import { ResultStatus } from './result-status.ts';
 import { ResultsArea } from './results-area.ts';
-import type { GradedRun, RunOptions } from './run-types.ts';
+import type { GradedRun, TestRunOptions } from './run-types.ts';
 import { RunningTests } from './running.ts';
 
 const CONTROLLER_ID = 'distributedSystemsMastery.exercises';
@@ -146,14 +146,14 @@ export class ExerciseTesting implements Disposable {
   }
 
   /** Runs the requested tests. The promise resolves when all of them have ended. */
-  async run(request: vscode.TestRunRequest, options?: RunOptions): Promise<void> {
+  async run(request: vscode.TestRunRequest, options?: TestRunOptions): Promise<void> {
     const { runTests } = await import('./run.ts');
     const run = this.controller.createTestRun(request);
     if (!request.preserveFocus) void this.results.open();
     if (!options?.isShownOnPage) this.results.testsRan();
     const { items, rounds, copyResults, running, failingRuns, status, compilerErrors } = this;
     const announce = (graded: GradedRun): void => this.gradeEmitter.fire(graded);
-    const runAgain = (cases: readonly vscode.TestItem[], how: RunOptions): Promise<void> =>
+    const runAgain = (cases: readonly vscode.TestItem[], how: TestRunOptions): Promise<void> =>
       this.run(new this.services.vscode.TestRunRequest(cases, undefined, request.profile, false, true), how);
     const services = {
       ...this.services,

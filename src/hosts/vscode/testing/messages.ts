@@ -4,8 +4,8 @@ import { escapeMarkdown } from '../../../shared/util/markdown.ts';
 import { evidenceOf, type Account } from '../../../course/grader/account/account.ts';
 import { formatAccount, listLines } from '../../../course/grader/account/text.ts';
 import type { Wording } from '../../../course/grader/languages/wording.ts';
-import { formatError, hintOf, placeOf, type Hint } from '../../../course/grader/story.ts';
-import type { CaseResult, Frame, Location } from '../../../course/grader/verdict.ts';
+import { formatError, hintOf, placeOf, type FailureHint } from '../../../course/grader/story.ts';
+import type { CaseResult, StackFrame, Location } from '../../../course/grader/verdict.ts';
 import type { CodePlace } from '../../../engine/check/monitor.ts';
 import { commandLink } from '../command-link.ts';
 import { commandId } from '../commands.ts';
@@ -36,7 +36,7 @@ function listSections(
   { l10n }: VsCode,
   { message, seed, expected, actual, account, otherErrors }: CaseResult,
   printed: readonly string[],
-  hint?: Hint,
+  hint?: FailureHint,
 ): readonly Section[] {
   const last = printed.slice(-MAX_PRINTED_LINES);
   return [
@@ -106,7 +106,7 @@ export function findHint(
   { found: { exercise } }: GradableCopy,
   result: CaseResult,
   wording: Wording,
-): Hint | undefined {
+): FailureHint | undefined {
   const testCase = exercise.cases.find(({ id }) => id === result.id);
   const hint = hintOf(result, testCase);
   return hint && { ...hint, text: wording(hint.text) };
@@ -139,7 +139,7 @@ function buildAccountMessage(
   copy: GradableCopy,
   result: CaseResult,
   printed: readonly string[],
-  hint: Hint | undefined,
+  hint: FailureHint | undefined,
 ): vscode.TestMessage {
   const [text = '', ...details] = renderSections(vscode, copy, listSections(vscode, result, printed, hint));
   const place = result.isAtFault ? undefined : placeOf(result);
@@ -161,7 +161,7 @@ function buildAccountMessage(
 }
 
 /** Formats a failure as plain text for the Testing view's terminal, including its stack trace. */
-export function formatFailure(vscode: VsCode, result: CaseResult, hint?: Hint): string {
+export function formatFailure(vscode: VsCode, result: CaseResult, hint?: FailureHint): string {
   const frames =
     result.stack?.map(({ name, file, line, column }) => `${name || file} (${file}:${line}:${column})`) ?? [];
   const parts = [
@@ -211,7 +211,7 @@ export function toLocation(vscode: VsCode, { folder }: GradableCopy, sourceLocat
   return new vscode.Location(vscode.Uri.joinPath(folder, sourceLocation.file), toPosition(vscode, sourceLocation));
 }
 
-function toStackFrame(vscode: VsCode, { folder }: GradableCopy, frame: Frame): vscode.TestMessageStackFrame {
+function toStackFrame(vscode: VsCode, { folder }: GradableCopy, frame: StackFrame): vscode.TestMessageStackFrame {
   return new vscode.TestMessageStackFrame(
     frame.name,
     vscode.Uri.joinPath(folder, frame.file),

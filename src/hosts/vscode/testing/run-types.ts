@@ -19,7 +19,7 @@ export interface RunServices extends AchievementServices {
   grader(): Promise<Grader>;
   announce(graded: GradedRun): void;
   /** Starts a new run of an exercise's cases. */
-  runAgain(cases: readonly vscode.TestItem[], options: RunOptions): Promise<void>;
+  runAgain(cases: readonly vscode.TestItem[], options: TestRunOptions): Promise<void>;
 }
 
 /** The outcome of running an exercise's tests, as the exercise's page and other listeners receive it. */
@@ -38,7 +38,7 @@ export interface GradedRun extends Achievement {
 }
 
 /** Options for a run that differs from a plain Run Tests. */
-export interface RunOptions {
+export interface TestRunOptions {
   /** Sets up a debugger for each exercise. Without it, the cases run normally. */
   readonly debugging?: DebugSetup;
   /** Restricts each case to one seed or schedule. A pass then says nothing about the others, so it isn't recorded. */

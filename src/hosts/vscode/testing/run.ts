@@ -12,7 +12,7 @@ import type { ExerciseItems, GradableCopy } from './items.ts';
 import { MESSAGE_CONTEXT } from './messages.ts';
 import { RunReporter } from './reporter.ts';
 import { buildGradeRequest } from './request.ts';
-import type { RunOptions, RunServices } from './run-types.ts';
+import type { TestRunOptions, RunServices } from './run-types.ts';
 import { GradingTracker, type GradingJob } from './tracker.ts';
 
 /** Additional seeds multiply the time limit by this factor. The learner can cancel the run at any time. */
@@ -28,7 +28,7 @@ export async function runTests(
   services: RunServices,
   run: vscode.TestRun,
   request: vscode.TestRunRequest,
-  options: RunOptions = {},
+  options: TestRunOptions = {},
 ): Promise<void> {
   const batches = groupByExercise(services.items, request);
   for (const { cases } of batches) for (const item of cases) run.enqueued(item);
@@ -39,7 +39,12 @@ export async function runTests(
   run.end();
 }
 
-async function runBatch(services: RunServices, run: vscode.TestRun, batch: Batch, options: RunOptions): Promise<void> {
+async function runBatch(
+  services: RunServices,
+  run: vscode.TestRun,
+  batch: Batch,
+  options: TestRunOptions,
+): Promise<void> {
   const { vscode, items, log, status } = services;
   const endedIds = new Set<string>();
   const copy = items.copyOf(batch.exercise);
@@ -69,7 +74,7 @@ async function gradeBatch(
   { exercise, cases }: Batch,
   copy: GradableCopy,
   endedIds: Set<string>,
-  options: RunOptions,
+  options: TestRunOptions,
 ): Promise<void> {
   const { vscode, log, running, status, compilerErrors } = services;
   const { debugging, only, more, waitsForSecondTry, stop = new AbortController() } = options;

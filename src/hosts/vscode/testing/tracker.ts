@@ -6,7 +6,7 @@ import { isFailure, type CaseStates } from '../../../course/progress/results.ts'
 import { describeAdvance } from './achievement.ts';
 import type { GradableCopy } from './items.ts';
 import type { RunReporter } from './reporter.ts';
-import type { RunOptions, RunServices } from './run-types.ts';
+import type { TestRunOptions, RunServices } from './run-types.ts';
 import { StepGate } from './step-gate.ts';
 import { StepResult } from './step-result.ts';
 
@@ -19,7 +19,7 @@ export interface GradingJob {
   readonly endedIds: ReadonlySet<string>;
   readonly request: GradeRequest;
   readonly report: RunReporter;
-  readonly options: RunOptions;
+  readonly options: TestRunOptions;
   readonly stop: AbortController;
 }
 

@@ -1,4 +1,4 @@
-import type { Service } from './service.ts';
+import type { MaelstromService } from './service.ts';
 import { answer } from './store.ts';
 
 const REPLICAS = 5;
@@ -14,7 +14,7 @@ interface Written {
  * `lww-kv`: five replicas answer independently, and each request reaches a random one. Now and then, one sends another
  * its contents, and the later of two values wins. So acknowledged writes get lost, and reads go back in time.
  */
-export function lastWriteWinsStore(): Service {
+export function lastWriteWinsStore(): MaelstromService {
   const replicas = Array.from({ length: REPLICAS }, () => ({ clock: 0, entries: new Map<string, Written>() }));
   return {
     handle: (_, request, random) => {

@@ -1,8 +1,8 @@
-import type { Service } from './service.ts';
+import type { MaelstromService } from './service.ts';
 import { answer } from './store.ts';
 
 /** `lin-kv`: every request meets the latest state. */
-export function linearizableStore(): Service {
+export function linearizableStore(): MaelstromService {
   const content = new Map<string, unknown>();
   return {
     handle: (_, request) => {

@@ -1,5 +1,5 @@
-import type { Service } from './service.ts';
-import { answer, type Content } from './store.ts';
+import type { MaelstromService } from './service.ts';
+import { answer, type StoreContent } from './store.ts';
 
 /** How many states a client can lag behind. */
 const KEPT = 32;
@@ -9,9 +9,9 @@ const KEPT = 32;
  * that wouldn't change that state, such as a write of a key's current value, takes effect in the past. All others take
  * effect now.
  */
-export function sequentialStore(): Service {
+export function sequentialStore(): MaelstromService {
   /** The last states, oldest first, and the number of the first one. */
-  const states: Content[] = [new Map()];
+  const states: StoreContent[] = [new Map()];
   let first = 0;
   const seen = new Map<number, number>();
   return {

@@ -2,7 +2,7 @@ import type { Random } from '../../../engine/sim/random.ts';
 import type { Body } from '../protocol.ts';
 
 /** A node that Maelstrom provides, such as `lin-kv`. */
-export interface Service {
+export interface MaelstromService {
   /**
    * Handles one request.
    * @param client the client that asks

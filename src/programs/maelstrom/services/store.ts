@@ -6,15 +6,15 @@ import { canonical } from '../json.ts';
 import { ERROR, type Body } from '../protocol.ts';
 
 /** Values by key. Keys may be any JSON, so their text is used. */
-export type Content = ReadonlyMap<string, unknown>;
+export type StoreContent = ReadonlyMap<string, unknown>;
 
-export interface Answer {
+export interface StoreReply {
   readonly body: Body;
   /** The key and value to write; left out if nothing changes. */
   readonly write?: { readonly key: string; readonly value: unknown };
 }
 
-export function answer(content: Content, request: Body): Answer {
+export function answer(content: StoreContent, request: Body): StoreReply {
   const key = canonical(request['key']);
   const value = content.get(key);
   const isThere = content.has(key);
@@ -34,15 +34,15 @@ export function answer(content: Content, request: Body): Answer {
       return error(ERROR.notSupported, `this service knows read, write and cas, not ${canonical(request['type'])}`);
   }
 
-  function changeTo(next: unknown): Pick<Answer, 'write'> {
+  function changeTo(next: unknown): Pick<StoreReply, 'write'> {
     return isThere && canonical(value) === canonical(next) ? {} : { write: { key, value: next } };
   }
 }
 
-function missing(key: string): Answer {
+function missing(key: string): StoreReply {
   return error(ERROR.keyDoesNotExist, `key ${key} does not exist`);
 }
 
-export function error(code: number, text: string): Answer {
+export function error(code: number, text: string): StoreReply {
   return { body: { type: 'error', code, text } };
 }

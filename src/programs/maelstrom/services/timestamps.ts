@@ -1,9 +1,9 @@
 import { ERROR } from '../protocol.ts';
-import type { Service } from './service.ts';
+import type { MaelstromService } from './service.ts';
 import { error } from './store.ts';
 
 /** `lin-tso`: hands out increasing numbers. */
-export function timestamps(): Service {
+export function timestamps(): MaelstromService {
   let next = 0;
   return {
     handle: (_, { type }) =>

@@ -1,20 +1,20 @@
 /** Reads answers. An answer of the wrong form is a violation by itself. */
-import { type Operation, isSuccess, type Success } from '../operation.ts';
+import { type MaelstromOperation, isSuccess, type Success } from '../operation.ts';
 import { describeError, quoted } from '../protocol.ts';
 import type { Workload, WorkloadJudgment } from './workload.ts';
 
 /** An answer that the workload doesn't define. */
 export class MalformedAnswer extends Error {
-  readonly operation: Operation;
+  readonly operation: MaelstromOperation;
 
-  constructor(operation: Operation, expected: string) {
+  constructor(operation: MaelstromOperation, expected: string) {
     super(expected);
     this.operation = operation;
   }
 }
 
 /** The successful operations of a type. @throws MalformedAnswer if one has an answer of another type */
-export function successesOf(operations: readonly Operation[], type: string): readonly Success[] {
+export function successesOf(operations: readonly MaelstromOperation[], type: string): readonly Success[] {
   return operations.filter(isSuccess).filter((operation) => {
     if (operation.request['type'] !== type) return false;
     if (operation.response['type'] !== `${type}_ok`)
@@ -65,11 +65,11 @@ export function hasEntries(list: unknown): boolean {
  * right.
  */
 export function findRefusedType(
-  operations: readonly Operation[],
+  operations: readonly MaelstromOperation[],
   { ordinaryErrors = [] }: Workload,
   nameOf: (node: number) => string,
 ): WorkloadJudgment | undefined {
-  const isServed = (operation: Operation): boolean =>
+  const isServed = (operation: MaelstromOperation): boolean =>
     isSuccess(operation) || ordinaryErrors.includes(Number(operation.response?.['code']));
   const types = new Set(operations.map(({ request }) => String(request['type'])));
   for (const type of types) {

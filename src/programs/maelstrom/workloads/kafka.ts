@@ -1,9 +1,9 @@
 import type { Random } from '../../../engine/sim/random.ts';
 import { canonical } from '../json.ts';
-import type { Operation, Success } from '../operation.ts';
+import type { MaelstromOperation, Success } from '../operation.ts';
 import type { Body } from '../protocol.ts';
 import { integerIn, MalformedAnswer, objectIn, successesOf } from './answers.ts';
-import type { Script, Workload, WorkloadJudgment } from './workload.ts';
+import type { ClientScript, Workload, WorkloadJudgment } from './workload.ts';
 
 const KEYS = ['0', '1', '2', '3', '4'];
 
@@ -20,7 +20,7 @@ export const kafka: Workload = {
 };
 
 /** Sends messages, polls the logs from its last position, and commits its progress. */
-class Consumer implements Script {
+class Consumer implements ClientScript {
   private readonly client: number;
   private readonly clients: number;
   private count = 0;
@@ -55,7 +55,7 @@ class Consumer implements Script {
   }
 
   /** At the end, the consumer reads each log from the beginning. */
-  last(before: readonly Operation[]): Body | undefined {
+  last(before: readonly MaelstromOperation[]): Body | undefined {
     const offsets: Record<string, number> = Object.fromEntries(KEYS.map((key) => [key, 0]));
     for (const { response } of before) for (const [key, offset] of highestIn(response)) offsets[key] = offset + 1;
     const latest = before.at(-1);
@@ -75,20 +75,20 @@ function highestIn(response: Body | undefined): readonly (readonly [key: string,
 interface Entry {
   readonly message: string;
   /** The operation that first revealed the message. */
-  readonly source: Operation;
+  readonly source: MaelstromOperation;
   isPolled: boolean;
 }
 
 class LogChecker {
-  private readonly operations: readonly Operation[];
+  private readonly operations: readonly MaelstromOperation[];
   private readonly nameOf: (node: number) => string;
   private readonly logs = new Map<string, Map<number, Entry>>();
   private readonly places = new Map<
     string,
-    { readonly key: string; readonly offset: number; readonly source: Operation }
+    { readonly key: string; readonly offset: number; readonly source: MaelstromOperation }
   >();
 
-  constructor(operations: readonly Operation[], nameOf: (node: number) => string) {
+  constructor(operations: readonly MaelstromOperation[], nameOf: (node: number) => string) {
     this.operations = operations;
     this.nameOf = nameOf;
   }
@@ -129,7 +129,7 @@ class LogChecker {
     key: string,
     offset: number,
     message: string,
-    source: Operation,
+    source: MaelstromOperation,
     isPolled: boolean,
   ): WorkloadJudgment | undefined {
     const log = this.logs.get(key) ?? new Map<number, Entry>();
@@ -212,6 +212,6 @@ function parseMessages(
   ]);
 }
 
-function violated(message: string, operations: readonly Operation[]): WorkloadJudgment {
+function violated(message: string, operations: readonly MaelstromOperation[]): WorkloadJudgment {
   return { verdict: 'violated', message, operations };
 }

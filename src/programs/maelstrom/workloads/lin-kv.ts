@@ -2,7 +2,7 @@ import type { Operation as HistoryOperation } from '../../../engine/check/histor
 import { checkLinearizability } from '../../../engine/check/linearizability/check.ts';
 import type { CasInput, Content } from '../../../engine/check/linearizability/model-types.ts';
 import { casRegister, keyed, type Keyed } from '../../../engine/check/linearizability/models.ts';
-import type { Operation } from '../operation.ts';
+import type { MaelstromOperation } from '../operation.ts';
 import { ERROR, type Body } from '../protocol.ts';
 import { MalformedAnswer, successesOf } from './answers.ts';
 import { keyAt } from './keys.ts';
@@ -66,7 +66,7 @@ export const linKv: Workload = {
 };
 
 /** In a short run, every compare-and-set may fail by chance. A broken one would look the same. */
-function unproven(operations: readonly Operation[]): WorkloadJudgment | undefined {
+function unproven(operations: readonly MaelstromOperation[]): WorkloadJudgment | undefined {
   const types = new Set(operations.map(({ request }) => String(request['type'])));
   const type = [...types].find((each) => successesOf(operations, each).length === 0);
   if (type === undefined) return undefined;
@@ -77,17 +77,17 @@ function unproven(operations: readonly Operation[]): WorkloadJudgment | undefine
   };
 }
 
-function isAbsent({ request, response }: Operation): boolean {
+function isAbsent({ request, response }: MaelstromOperation): boolean {
   return request['type'] === 'read' && response?.['code'] === ERROR.keyDoesNotExist;
 }
 
-function inputOf({ request }: Operation): CasInput {
+function inputOf({ request }: MaelstromOperation): CasInput {
   const { type, value, from, to } = request as { type: string; value: number; from: number; to: number };
   if (type === 'cas') return { op: 'cas', expected: from, value: to };
   return type === 'write' ? { op: 'write', value } : { op: 'read' };
 }
 
-function outputOf({ request, response, outcome }: Operation): Content | undefined {
+function outputOf({ request, response, outcome }: MaelstromOperation): Content | undefined {
   if (outcome === 'unknown') return undefined;
   if (request['type'] === 'cas') return true;
   return request['type'] === 'write' ? null : ((response?.['value'] ?? null) as Content);
@@ -97,7 +97,7 @@ function isContent(value: unknown): boolean {
   return value === null || ['number', 'string', 'boolean'].includes(typeof value);
 }
 
-function describe({ request, response }: Operation): string {
+function describe({ request, response }: MaelstromOperation): string {
   if (request['type'] === 'read')
     return response?.['type'] === 'error'
       ? '“read” with “no such key”'

@@ -1,10 +1,10 @@
-import type { Operation } from '../operation.ts';
+import type { MaelstromOperation } from '../operation.ts';
 
 /**
  * The process of each operation. A process does one thing at a time. When a client gives up on a request, that request
  * may still take effect, so the client continues as a new process.
  */
-export function assignProcesses(operations: readonly Operation[]): readonly number[] {
+export function assignProcesses(operations: readonly MaelstromOperation[]): readonly number[] {
   const current = new Map<number, number>();
   let count = 0;
   return operations.map(({ client, outcome }) => {

@@ -2,7 +2,7 @@
 import { counted } from '../../../shared/util/numbers.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import { canonical } from '../json.ts';
-import type { Operation, Success } from '../operation.ts';
+import type { MaelstromOperation, Success } from '../operation.ts';
 import { describeQuantiles } from '../quantiles.ts';
 import { hasEntries, listIn, successesOf } from './answers.ts';
 import type { Workload, WorkloadJudgment } from './workload.ts';
@@ -49,8 +49,12 @@ function growingSet(words: Words): Omit<Workload, 'name'> {
   };
 }
 
-function judge(words: Words, operations: readonly Operation[], nameOf: (node: number) => string): WorkloadJudgment {
-  const valueOf = ({ request }: Operation): string => canonical(request[words.value]);
+function judge(
+  words: Words,
+  operations: readonly MaelstromOperation[],
+  nameOf: (node: number) => string,
+): WorkloadJudgment {
+  const valueOf = ({ request }: MaelstromOperation): string => canonical(request[words.value]);
   const reads = successesOf(operations, 'read').map((read): Read => ({
     read,
     values: new Set(listIn(read, words.values).map(canonical)),

@@ -1,11 +1,11 @@
-import { RULED_OUT_BY, type Level } from '../../../engine/check/transactions/levels.ts';
+import { RULED_OUT_BY, type IsolationLevel } from '../../../engine/check/transactions/levels.ts';
 import type { MicroOperation, Transaction } from '../../../engine/check/transactions/history.ts';
 import { judgeTransactions } from '../../../engine/check/transactions/judge.ts';
-import { isSuccess, type Operation } from '../operation.ts';
+import { isSuccess, type MaelstromOperation } from '../operation.ts';
 import { hasEntries, listIn, MalformedAnswer, successesOf } from './answers.ts';
 import { keyAt } from './keys.ts';
 import { assignProcesses } from './processes.ts';
-import type { Script, Workload } from './workload.ts';
+import type { ClientScript, Workload } from './workload.ts';
 
 const MAX_OPERATIONS = 4;
 
@@ -32,7 +32,7 @@ function transactions(name: 'txn-list-append' | 'txn-rw-register', write: 'appen
         completed: operation.outcome === 'unknown' ? Infinity : operation.returned!.step,
         status: STATUS[operation.outcome],
       }));
-      const level = consistency as Level;
+      const level = consistency as IsolationLevel;
       const { ruledOut, undecided, strongest, anomalies, unexplained } = judgeTransactions(history);
       const allowed = strongest.length === 0 ? 'no level' : strongest.join(', ');
       if (ruledOut.includes(level)) {
@@ -59,7 +59,7 @@ function transactions(name: 'txn-list-append' | 'txn-rw-register', write: 'appen
 
 const STATUS = { ok: 'committed', fail: 'aborted', unknown: 'unknown' } as const;
 
-function createWriter(write: string, client: number, clients: number): Script {
+function createWriter(write: string, client: number, clients: number): ClientScript {
   let writes = 0;
   return {
     next: (random, turn) => {
@@ -74,7 +74,7 @@ function createWriter(write: string, client: number, clients: number): Script {
 }
 
 /** @throws MalformedAnswer unless the answer repeats the transaction, with a value for each read */
-function parseMicroOperations(operation: Operation): readonly MicroOperation[] {
+function parseMicroOperations(operation: MaelstromOperation): readonly MicroOperation[] {
   const asked = operation.request['txn'] as readonly Micro[];
   const answered = isSuccess(operation) ? listIn(operation, 'txn') : undefined;
   return asked.map(([f, key, value], index): MicroOperation => {

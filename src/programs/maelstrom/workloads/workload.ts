@@ -1,11 +1,11 @@
 /** A workload: the requests that clients make of a program, and the rules for the answers. */
 import type { Random } from '../../../engine/sim/random.ts';
-import type { WorkloadName } from '../../../simulation/catalog/user-systems/maelstrom/choices.ts';
-import type { Operation, Success } from '../operation.ts';
+import type { MaelstromWorkloadName } from '../../../simulation/catalog/user-systems/maelstrom/choices.ts';
+import type { MaelstromOperation, Success } from '../operation.ts';
 import type { Body } from '../protocol.ts';
 
 /** The requests of one client, one after another. */
-export interface Script {
+export interface ClientScript {
   /**
    * Returns the client's next request.
    * @param turn how many requests a client has made by now on average. It's the same for all, even for one that waited
@@ -18,10 +18,10 @@ export interface Script {
    * @param before the requests to this node at the end so far, with their answers
    * @returns undefined if there are no more
    */
-  last?(before: readonly Operation[]): Body | undefined;
+  last?(before: readonly MaelstromOperation[]): Body | undefined;
 }
 
-export interface Setting {
+export interface WorkloadSetting {
   /** How many clients there are. */
   readonly clients: number;
   /** The isolation level that transactions are checked against. */
@@ -34,7 +34,7 @@ export interface WorkloadJudgment {
   /** The verdict in a sentence, including the violation. */
   readonly message: string;
   /** The operations that contradict each other. */
-  readonly operations: readonly Operation[];
+  readonly operations: readonly MaelstromOperation[];
   /** The message's names for these operations, if it has any. */
   readonly names?: readonly string[];
   /** The values that a node should have at the end and lacks, by the node's name. */
@@ -44,7 +44,7 @@ export interface WorkloadJudgment {
 }
 
 export interface Workload {
-  readonly name: WorkloadName;
+  readonly name: MaelstromWorkloadName;
   /** The rule that must hold, in a few words and in a sentence. */
   readonly title: string;
   readonly meaning: string;
@@ -57,6 +57,10 @@ export interface Workload {
   /** Whether an answer shows the effect of a write. Without any such answer, a run proves nothing. */
   readonly showsWrite?: (operation: Success) => boolean;
   /** Creates the script of the client with this index. */
-  script(client: number, setting: Setting): Script;
-  judge(operations: readonly Operation[], setting: Setting, nameOf: (node: number) => string): WorkloadJudgment;
+  script(client: number, setting: WorkloadSetting): ClientScript;
+  judge(
+    operations: readonly MaelstromOperation[],
+    setting: WorkloadSetting,
+    nameOf: (node: number) => string,
+  ): WorkloadJudgment;
 }

@@ -1,4 +1,4 @@
-import type { WorkloadName } from '../../../simulation/catalog/user-systems/maelstrom/choices.ts';
+import type { MaelstromWorkloadName } from '../../../simulation/catalog/user-systems/maelstrom/choices.ts';
 import { gCounter, pnCounter } from './counters.ts';
 import { echo } from './echo.ts';
 import { kafka } from './kafka.ts';
@@ -8,7 +8,7 @@ import { txnListAppend, txnRwRegister } from './transactions.ts';
 import { uniqueIds } from './unique-ids.ts';
 import type { Workload } from './workload.ts';
 
-export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
+export const WORKLOADS: Readonly<Record<MaelstromWorkloadName, Workload>> = {
   echo,
   'unique-ids': uniqueIds,
   broadcast,

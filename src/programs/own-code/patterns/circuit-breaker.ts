@@ -11,15 +11,21 @@ import { callsParameters } from '../../../simulation/catalog/patterns/calls-unde
 import { drawCallsTraffic } from '../../../simulation/catalog/patterns/calls-under-load/traffic.ts';
 import type { PicturedMoment, Values } from '../../../simulation/catalog/kit/definition.ts';
 import { status } from '../../../simulation/catalog/kit/views/traffic.ts';
-import type { Deferred, Drive } from './driver.ts';
-import { BREAKER_PROPERTIES, ObservedBreaker, OPTIONS, type Code, type Input } from './observed-breaker.ts';
+import type { DeferredPromise, Drive } from './driver.ts';
+import {
+  BREAKER_PROPERTIES,
+  ObservedBreaker,
+  OPTIONS,
+  type BreakerCode,
+  type BreakerInput,
+} from './observed-breaker.ts';
 import { told, type Pattern } from './pattern.ts';
 
 const TIMEOUT = 'the recommender timed out';
 
-const drive: Drive<Input, 'admitted'> = (driver) => {
+const drive: Drive<BreakerInput, 'admitted'> = (driver) => {
   const breaker = driver.create('CircuitBreaker', OPTIONS);
-  const running = new Map<number, Deferred>();
+  const running = new Map<number, DeferredPromise>();
   let beginning: number | undefined;
   const action = driver.callback(() => {
     if (beginning === undefined || running.has(beginning))
@@ -50,7 +56,7 @@ const drive: Drive<Input, 'admitted'> = (driver) => {
 class Shop extends QueueingService {
   override readonly breaker: ObservedBreaker;
 
-  constructor(context: Context<CallsMessage, unknown>, code: Code, values: Values) {
+  constructor(context: Context<CallsMessage, unknown>, code: BreakerCode, values: Values) {
     super(context, CLIENTS, DEPENDENCY, callsParameters(values));
     this.breaker = new ObservedBreaker(code, (note) => context.note(note));
   }
@@ -97,7 +103,7 @@ const OBSERVATIONS: Readonly<Record<string, string>> = {
   closed: `Your breaker lets more than its ${BREAKER.probes} probes through`,
 };
 
-export const CIRCUIT_BREAKER: Pattern<CallsMessage, Input, 'admitted'> = {
+export const CIRCUIT_BREAKER: Pattern<CallsMessage, BreakerInput, 'admitted'> = {
   scenario: `
     system calls-under-load { dependency for-pages, load 70, queue-limit 20, timeout 500ms, workers-lost 0, breaker at-the-dependency }
     until 3s

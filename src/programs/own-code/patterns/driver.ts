@@ -6,7 +6,7 @@ import { createNodeMachine } from '../../../course/grader/grading/node-machine.t
 import { LearnerError } from '../../../course/grader/realm/learner-error.ts';
 import type { Life } from '../../../course/grader/realm/life.ts';
 import type { Realm } from '../../../course/grader/realm/realm.ts';
-import type { Task } from '../../../course/grader/realm/task.ts';
+import type { LearnerCall } from '../../../course/grader/realm/task.ts';
 import { CallbackRef, decode, encode, ErrorValue, MachineRef, PromiseRef } from '../../../course/grader/realm/wire.ts';
 import type { Context, NodeId } from '../../../engine/sim/process.ts';
 import type { CodeProcess } from '../live-program.ts';
@@ -15,14 +15,14 @@ import type { CodeProcess } from '../live-program.ts';
 export type Drive<Input, Output> = (driver: Driver<Input, Output>) => (input: Input) => void;
 
 /** A promise for the learner's code. */
-export interface Deferred {
+export interface DeferredPromise {
   readonly promise: PromiseRef;
   resolve(value: unknown): void;
   reject(message: string): void;
 }
 
 interface LearnerObject {
-  start(method: string, values: readonly unknown[]): Task;
+  start(method: string, values: readonly unknown[]): LearnerCall;
   /** Calls a method of the learner's object. An exception, or a result of another type, stops the program. */
   call<Result>(
     method: string,
@@ -70,7 +70,7 @@ export class Driver<Input, Output> implements CodeProcess {
     return new CallbackRef(id);
   }
 
-  deferred(): Deferred {
+  deferred(): DeferredPromise {
     const { life } = this;
     const id = life.newPromise();
     return {

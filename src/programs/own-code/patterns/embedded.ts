@@ -7,14 +7,14 @@ import { NO_ERRORS, type EncodedMessage } from '../../../simulation/catalog/user
 import { RewindableProgram, type Instances } from '../rewindable.ts';
 
 /** The note with which a node reports that the learner's code has violated a property. */
-export interface Mistake {
+export interface ViolationNote {
   readonly note: 'mistake';
   readonly property: string;
   readonly text: string;
   readonly place?: CodePlace | undefined;
 }
 
-export const mistake = (property: string, text: string): Mistake => ({ note: 'mistake', property, text });
+export const mistake = (property: string, text: string): ViolationNote => ({ note: 'mistake', property, text });
 
 /** Separates the cells of the learner's store from the node's own. */
 export const OWN_CELL = 'store: ';

@@ -13,13 +13,13 @@ import type { BankMessage, BankNote } from '../../../simulation/catalog/patterns
 import { bankSystem, HISTORY, STORE } from '../../../simulation/catalog/patterns/event-sourcing/model/system.ts';
 import { Actor } from '../../../engine/sim/actor.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { Parts } from '../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../engine/sim/stateful.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { eventSourcingSimulation } from '../../../simulation/catalog/patterns/event-sourcing/definition.ts';
 import { bankParameters } from '../../../simulation/catalog/patterns/event-sourcing/parameters.ts';
 import { drawWriteSide } from '../../../simulation/catalog/patterns/event-sourcing/write-side.ts';
 import type { Drive } from './driver.ts';
-import { mistake, type Embedded, type Mistake } from './embedded.ts';
+import { mistake, type Embedded, type ViolationNote } from './embedded.ts';
 import type { Pattern } from './pattern.ts';
 
 const DURABLE: Property = {
@@ -78,10 +78,10 @@ const drive: Drive<Input, Output> = (driver) => {
 type Mirrored = Recorded & Pick<Offered, 'id'>;
 
 /** Passes requests on to the learner's store. Its log mirrors what that has confirmed or returned, for the picture. */
-class OwnStore extends Actor<BankMessage, BankNote | Mistake, Embedded<Input, Output>> {
+class OwnStore extends Actor<BankMessage, BankNote | ViolationNote, Embedded<Input, Output>> {
   state = {};
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { code: this.options };
   }
 

@@ -1,13 +1,13 @@
 /** What the decisions of a learner's circuit breaker show of its state, and of its mistakes. */
 import type { Property } from '../../../engine/check/monitor.ts';
 import { BREAKER, Breaker, type BreakerNote, type BreakerState } from '../../../engine/queueing/breaker.ts';
-import type { Parts } from '../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../engine/sim/stateful.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
-import { mistake, type Embedded, type Mistake } from './embedded.ts';
+import { mistake, type Embedded, type ViolationNote } from './embedded.ts';
 
 /** A call begins, or its result is known. */
-export type Input = { readonly call: number; readonly hasFailed?: boolean };
-export type Code = Embedded<Input, 'admitted'>;
+export type BreakerInput = { readonly call: number; readonly hasFailed?: boolean };
+export type BreakerCode = Embedded<BreakerInput, 'admitted'>;
 
 export const OPTIONS = {
   failureRate: BREAKER.threshold,
@@ -72,16 +72,16 @@ export class ObservedBreaker extends Breaker {
     failedAt: [],
     violated: [],
   };
-  readonly code: Code;
-  private readonly report: (note: BreakerNote | Mistake) => void;
+  readonly code: BreakerCode;
+  private readonly report: (note: BreakerNote | ViolationNote) => void;
 
-  constructor(code: Code, report: (note: BreakerNote | Mistake) => void) {
+  constructor(code: BreakerCode, report: (note: BreakerNote | ViolationNote) => void) {
     super(report);
     this.code = code;
     this.report = report;
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { code: this.code };
   }
 

@@ -7,7 +7,7 @@ import { narrateTimer } from '../../../simulation/catalog/user-systems/program/a
 import { NO_ERRORS } from '../../../simulation/catalog/user-systems/program/definition.ts';
 import { Instances } from '../rewindable.ts';
 import { Driver, type Drive } from './driver.ts';
-import { Embedded, OWN_CELL, type Mistake } from './embedded.ts';
+import { Embedded, OWN_CELL, type ViolationNote } from './embedded.ts';
 
 export interface Pattern<Message, Input, Output> {
   /** The simulator's cast, controls and tip. */
@@ -28,7 +28,7 @@ const MAX_INSTANCES = 4;
 
 const MISTAKES: Monitor<unknown> = {
   afterStep: ({ lastNotes, step }) =>
-    (lastNotes as readonly Mistake[])
+    (lastNotes as readonly ViolationNote[])
       .filter(({ note }) => note === 'mistake')
       .map(({ property, text, place }) => ({ property, step, message: text, ...(place && { place }) })),
   capture: () => null,

@@ -15,7 +15,7 @@ import { REBUILD } from '../../../simulation/catalog/patterns/event-sourcing/mod
 import { bankSystem, READ_MODEL, STORE } from '../../../simulation/catalog/patterns/event-sourcing/model/system.ts';
 import { Actor } from '../../../engine/sim/actor.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
-import type { Parts } from '../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../engine/sim/stateful.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { LogLabel, LogRow } from '../../../shared/contract/simulation/views/log.ts';
 import { counted } from '../../../shared/util/numbers.ts';
@@ -30,8 +30,8 @@ import {
 import { bankParameters } from '../../../simulation/catalog/patterns/event-sourcing/parameters.ts';
 import { drawBankBoard } from '../../../simulation/catalog/patterns/event-sourcing/board.ts';
 import { bracket, inOrder, logLabel, nodeRow } from '../../../simulation/catalog/kit/views/log.ts';
-import type { Deferred, Drive } from './driver.ts';
-import { mistake, type Embedded, type Mistake } from './embedded.ts';
+import type { DeferredPromise, Drive } from './driver.ts';
+import { mistake, type Embedded, type ViolationNote } from './embedded.ts';
 import type { Pattern } from './pattern.ts';
 
 /** A client's query, or without a client, a look for the picture. */
@@ -62,7 +62,7 @@ const SETTLE = 10 * MILLISECOND;
 const Revenue = v.object({ cents: v.number() });
 
 const drive: Drive<Input, Output> = (driver) => {
-  const reads = new Map<number, readonly Deferred[]>();
+  const reads = new Map<number, readonly DeferredPromise[]>();
   const read = driver.callback((partition: number, after: number) => {
     if (partition !== 0 || !Number.isInteger(after) || after < 0)
       throw new RangeError(`There is no offset ${after} in partition ${partition}.`);
@@ -104,7 +104,7 @@ function findPrefixWithBalance(
 }
 
 /** Feeds the learner's projection. Its log has the events that were ever delivered, to judge the answers by. */
-class OwnReadModel extends Actor<BankMessage, Mistake, { code: Embedded<Input, Output>; delay: Micros }> {
+class OwnReadModel extends Actor<BankMessage, ViolationNote, { code: Embedded<Input, Output>; delay: Micros }> {
   state = {
     /** The running reads by their offsets, each with its page once the store has sent it. */
     reads: new Map<number, readonly Recorded[] | null>(),
@@ -115,7 +115,7 @@ class OwnReadModel extends Actor<BankMessage, Mistake, { code: Embedded<Input, O
     isRebuilding: false,
   };
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { code: this.options.code };
   }
 

@@ -15,11 +15,11 @@ import { Payment, Shipping, Stock } from '../../../simulation/catalog/patterns/s
 import { ORCHESTRATOR, sagaSystem, SERVICES } from '../../../simulation/catalog/patterns/saga/model/system.ts';
 import { Actor } from '../../../engine/sim/actor.ts';
 import type { Context, DurableStore, NodeId } from '../../../engine/sim/process.ts';
-import type { Parts } from '../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../engine/sim/stateful.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import { sagaSimulation } from '../../../simulation/catalog/patterns/saga/definition.ts';
 import { sagaParameters } from '../../../simulation/catalog/patterns/saga/parameters.ts';
-import type { Deferred, Drive } from './driver.ts';
+import type { DeferredPromise, Drive } from './driver.ts';
 import type { Embedded } from './embedded.ts';
 import { told, type Pattern } from './pattern.ts';
 
@@ -41,7 +41,7 @@ const Outcome = v.picklist(['completed', 'cancelled']);
 
 const drive: Drive<Input, Output> = (driver) => {
   const known = new Set<OrderId>();
-  const waiting = new Map<string, readonly Deferred[]>();
+  const waiting = new Map<string, readonly DeferredPromise[]>();
   const call = driver.callback((action: Action, order: OrderId, key: unknown) => {
     if (!Object.hasOwn(SERVICES, action) || !known.has(order))
       throw new TypeError(`call() takes an action and an order, not "${action}" and "${order}".`);
@@ -75,7 +75,7 @@ const drive: Drive<Input, Output> = (driver) => {
 class OwnOrchestrator extends Actor<SagaMessage, SagaNote, { code: Embedded<Input, Output>; timeout: Micros }> {
   state = {};
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { code: this.options.code };
   }
 

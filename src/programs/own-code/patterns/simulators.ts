@@ -2,7 +2,7 @@
 import type { Realm } from '../../../course/grader/realm/realm.ts';
 import type { PatternName } from '../../../course/pack/exercises/patterns.ts';
 import type { SimulationDefinition } from '../../../simulation/catalog/kit/definition.ts';
-import type { Script } from '../../../simulation/playground/variants.ts';
+import type { PlayerScript } from '../../../simulation/playground/variants.ts';
 import { compileOrThrow } from '../../../simulation/scenario/compile/compile.ts';
 import { CIRCUIT_BREAKER } from './circuit-breaker.ts';
 import { EVENT_STORE } from './event-store.ts';
@@ -25,7 +25,7 @@ export function simulatorWithCode(
   name: PatternName,
   realm: Realm,
   printed: string[],
-): { definition: SimulationDefinition<unknown>; script: Script } {
+): { definition: SimulationDefinition<unknown>; script: PlayerScript } {
   const pattern = PATTERNS[name] as unknown as Pattern<unknown, unknown, unknown>;
   return {
     definition: definitionWithCode(pattern, realm, printed),

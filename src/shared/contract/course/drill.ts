@@ -1,7 +1,7 @@
 /** The state and the methods of a design drill's panel. */
 import * as v from 'valibot';
 import { Approach, MECHANISM_IDS } from '../design/challenge.ts';
-import { DrawingView, Edit } from '../design/design.ts';
+import { DrawingView, DesignEdit } from '../design/design.ts';
 import { TestFields } from '../design/fields.ts';
 import { FlowPlay, FlowReplay } from '../flow/play.ts';
 import { FlowReport } from '../flow/report.ts';
@@ -129,7 +129,7 @@ export const drillContract = {
   state: DrillState,
   methods: {
     move: { params: DrillMove, result: DrillState },
-    edit: { params: Edit, result: DrillState },
+    edit: { params: DesignEdit, result: DrillState },
     openList: { params: v.null(), result: v.null() },
     ...continueMethod,
   },

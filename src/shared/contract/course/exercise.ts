@@ -1,6 +1,6 @@
 /** The page beside an exercise's code: the current step, its latest failure, hints, and the instructions. */
 import * as v from 'valibot';
-import { Failure } from './failure.ts';
+import { TestFailure } from './failure.ts';
 import type { PanelContract } from '../messaging/protocol.ts';
 
 const ActionId = v.picklist([
@@ -27,7 +27,7 @@ export type ActionId = v.InferOutput<typeof ActionId>;
 const Actions = v.array(v.object({ id: ActionId, title: v.string() }));
 
 /** The pace of a coding round. Times are in milliseconds. */
-const Pace = v.object({
+const RoundPace = v.object({
   /** A part that is still to come has no title. */
   parts: v.array(
     v.object({
@@ -44,18 +44,18 @@ const Pace = v.object({
   since: v.nullable(v.number()),
   actions: Actions,
 });
-export type Pace = v.InferOutput<typeof Pace>;
+export type RoundPace = v.InferOutput<typeof RoundPace>;
 
 const FollowUp = v.object({ question: v.string(), answer: v.string(), note: v.nullable(v.string()) });
 export type FollowUp = v.InferOutput<typeof FollowUp>;
 
-const Review = v.object({
+const RoundReviewView = v.object({
   parts: v.array(v.object({ title: v.string(), spent: v.number(), planned: v.number(), result: v.string() })),
   /** The failure that cost the most time. */
-  obstacle: v.nullable(v.object({ title: v.string(), cost: v.string(), failure: Failure })),
+  obstacle: v.nullable(v.object({ title: v.string(), cost: v.string(), failure: TestFailure })),
   followUps: v.array(FollowUp),
 });
-export type Review = v.InferOutput<typeof Review>;
+export type RoundReviewView = v.InferOutput<typeof RoundReviewView>;
 
 const TestRow = v.object({
   id: v.string(),
@@ -81,9 +81,9 @@ const ExerciseState = v.object({
   running: v.nullable(v.object({ text: v.string(), ended: v.number(), total: v.number() })),
   /** Says why the tests can't run, or during a run, names a method that may be looping. */
   warning: v.nullable(v.string()),
-  pace: v.nullable(Pace),
+  pace: v.nullable(RoundPace),
   /** The review of a coding round that is over. */
-  review: v.nullable(Review),
+  review: v.nullable(RoundReviewView),
   /** What the latest run has achieved. */
   news: v.nullable(v.string()),
   remark: v.nullable(v.string()),
@@ -97,7 +97,7 @@ const ExerciseState = v.object({
   tests: v.array(TestRow),
   /** Says which steps the latest run has left out. */
   notRun: v.nullable(v.string()),
-  failure: v.nullable(Failure),
+  failure: v.nullable(TestFailure),
   /** Says that a test has failed, until its `failure` is ready. */
   pendingFailure: v.optional(v.string()),
   /** The buttons below the failure's message. */

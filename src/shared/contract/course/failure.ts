@@ -4,8 +4,8 @@ import { Tone } from '../simulation/views/tone.ts';
 
 const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-const Place = v.object({ file: v.string(), line: v.pipe(v.number(), v.integer(), v.minValue(1)) });
-export type Place = v.InferOutput<typeof Place>;
+const FailingLine = v.object({ file: v.string(), line: v.pipe(v.number(), v.integer(), v.minValue(1)) });
+export type FailingLine = v.InferOutput<typeof FailingLine>;
 
 const PicturedEvent = v.object({
   /** The index of the event in its account, by which the page asks for its line of code. */
@@ -17,7 +17,7 @@ const PicturedEvent = v.object({
   tone: Tone,
   isLost: v.boolean(),
   time: v.nullable(v.string()),
-  place: v.nullable(Place),
+  place: v.nullable(FailingLine),
   /** The method that ran, if no line is known. */
   method: v.nullable(v.string()),
   evidence: v.nullable(v.object({ number: index, remark: v.string() })),
@@ -35,14 +35,14 @@ const FailurePicture = v.object({
 });
 export type FailurePicture = v.InferOutput<typeof FailurePicture>;
 
-export const Failure = v.object({
+export const TestFailure = v.object({
   /** What went wrong in this run, in one sentence. */
   heading: v.string(),
   explanation: v.string(),
   /** The line that threw or didn't compile. A failed check has only the lines of its evidence. */
-  place: v.nullable(Place),
+  place: v.nullable(FailingLine),
   /** The compiler's errors after the first. */
-  otherErrors: v.optional(v.array(v.object({ message: v.string(), place: Place }))),
+  otherErrors: v.optional(v.array(v.object({ message: v.string(), place: FailingLine }))),
   hint: v.nullable(v.string()),
   expected: v.nullable(v.string()),
   actual: v.nullable(v.string()),
@@ -53,4 +53,4 @@ export const Failure = v.object({
   /** The last lines that the code printed in this test. */
   printed: v.array(v.string()),
 });
-export type Failure = v.InferOutput<typeof Failure>;
+export type TestFailure = v.InferOutput<typeof TestFailure>;

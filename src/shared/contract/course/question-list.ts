@@ -42,7 +42,7 @@ const FoundRow = v.object({
 });
 export type FoundRow = v.InferOutput<typeof FoundRow>;
 
-export const SearchResult = v.object({
+export const QuestionSearchResult = v.object({
   /** The matching rows, the best first. */
   found: v.array(FoundRow),
   /** Whether the search is for a behavioral question, which the story bank has. */
@@ -50,10 +50,10 @@ export const SearchResult = v.object({
   /** Whether the search is for a whole question that the list doesn't have. */
   isUnlisted: v.exactOptional(v.boolean()),
 });
-export type SearchResult = v.InferOutput<typeof SearchResult>;
+export type QuestionSearchResult = v.InferOutput<typeof QuestionSearchResult>;
 
 export const searchMethods = {
-  search: { params: v.object({ text: v.string() }), result: SearchResult },
+  search: { params: v.object({ text: v.string() }), result: QuestionSearchResult },
   /** Opens *Any question* with the text of a search. */
   pose: { params: v.object({ text: v.string() }), result: v.null() },
 };

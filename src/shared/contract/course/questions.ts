@@ -3,7 +3,7 @@
  * answer.
  */
 import * as v from 'valibot';
-import { DrawingView, Edit } from '../design/design.ts';
+import { DrawingView, DesignEdit } from '../design/design.ts';
 import { figureMethods } from '../simulation/figure-methods.ts';
 import { FlowPlay } from '../flow/play.ts';
 import { FlowReport } from '../flow/report.ts';
@@ -173,7 +173,7 @@ export type ReviewedPoint = v.InferOutput<typeof ReviewedPoint>;
 const Marks = v.array(v.nullable(v.boolean()));
 
 /** A verdict that is stored with its wording, because today's rules no longer give it. */
-export const Decision = v.object({
+export const StoredVerdict = v.object({
   level: Level,
   grade: Grade,
   /** How many points were met, with half a point for those that were partly met. Null unless all were judged. */
@@ -189,7 +189,7 @@ export const Decision = v.object({
     }),
   ),
 });
-export type Decision = v.InferOutput<typeof Decision>;
+export type StoredVerdict = v.InferOutput<typeof StoredVerdict>;
 
 export const Reviewed = v.object({
   /** The model's verdict for each point of the current question's rubric. */
@@ -302,7 +302,7 @@ export const InterviewReview = v.object({
   /** The marks for the current question, as the learner has marked them so far. */
   marks: v.exactOptional(Marks),
   /** The hiring verdict, if an earlier version has ended the interview. */
-  decision: v.exactOptional(Decision),
+  decision: v.exactOptional(StoredVerdict),
   /** All that was said, once a conversation is over. */
   record: v.exactOptional(v.array(Said)),
 });
@@ -342,7 +342,7 @@ export function answeringMethods<State extends v.GenericSchema>(state: State) {
     judge: { params: v.object({ marks: Marks }), result: state },
     /** Reads a flowchart, after an edit if there is one. The page keeps the text. */
     draw: {
-      params: v.object({ text: v.string(), edit: v.nullable(Edit) }),
+      params: v.object({ text: v.string(), edit: v.nullable(DesignEdit) }),
       result: v.object({ text: v.string(), ...DrawingView.entries }),
     },
     /** Opens a field in a real editor. */

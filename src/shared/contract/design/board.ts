@@ -10,12 +10,12 @@ export type Point = v.InferOutput<typeof Point>;
 export const Size = v.object({ width: pixels, height: pixels });
 
 /** The top left corner of a box, a note or a frame. Only a frame has a size of its own. */
-export const Place = v.object({
+export const BoardPosition = v.object({
   id: text,
   ...Point.entries,
   size: v.optional(Size),
 });
-export type Place = v.InferOutput<typeof Place>;
+export type BoardPosition = v.InferOutput<typeof BoardPosition>;
 
 /** The frame that a box or another frame is in. */
 export const Home = v.object({ id: text, frame: v.nullable(text) });
@@ -30,12 +30,12 @@ export type FrameRole = v.InferOutput<typeof FrameRole>;
  * `label` or one that is `missing`, and for a `note` the arrows that it would have as a box: `api`, `note 1`, `db`.
  * For a `load` that comes from a note, it has the users.
  */
-export const Check = v.object({
+export const ImportDoubt = v.object({
   about: v.picklist(['drawing', 'name', 'box', 'note', 'arrow', 'label', 'missing', 'load']),
   ids: v.array(text),
   text,
 });
-export type Check = v.InferOutput<typeof Check>;
+export type ImportDoubt = v.InferOutput<typeof ImportDoubt>;
 
 export const Board = v.object({
   /** The drawing in Mermaid. */
@@ -45,9 +45,9 @@ export const Board = v.object({
   homes: v.array(Home),
   notes: v.array(v.object({ id: text, text })),
   /** The positions of the boxes, notes and frames. Without any, the whiteboard lays the drawing out by itself. */
-  places: v.array(Place),
+  places: v.array(BoardPosition),
   /** The open doubts about an import. While there are any, the user hasn't confirmed it. */
-  checks: v.array(Check),
+  checks: v.array(ImportDoubt),
   /** The versions of an import that had several. */
   versions: v.array(v.object({ title: text, isShown: v.boolean() })),
 });

@@ -1,9 +1,9 @@
 /** The state and the methods of the design panel. */
 import * as v from 'valibot';
-import { Board, Check, FrameRole, Home, Place, Point, Size } from './board.ts';
+import { Board, ImportDoubt, FrameRole, Home, BoardPosition, Point, Size } from './board.ts';
 import { FlowEdit, FlowView } from '../flow/editor.ts';
 import { FlowReport } from '../flow/report.ts';
-import { Fault, Playback, Snapshot, Trace } from './live.ts';
+import { BoxFault, Playback, Snapshot, RequestTrace } from './live.ts';
 import type { PanelContract } from '../messaging/protocol.ts';
 
 const text = v.string();
@@ -158,7 +158,7 @@ export const DesignState = v.object({
   capacity: v.nullable(CapacityView),
   /** The design at its own load. Null if it doesn't run. */
   snapshot: v.nullable(Snapshot),
-  traces: v.array(Trace),
+  traces: v.array(RequestTrace),
   overview: v.nullable(OverviewView),
   breaks: v.nullable(BreaksView),
   comparison: v.nullable(ComparisonView),
@@ -195,13 +195,13 @@ export const SingleEdit = v.variant('action', [
   /** Text from the clipboard. Of a flowchart, `only` names what to take. */
   v.object({ action: v.literal('paste'), text, only: v.optional(texts), at: spot.at }),
   /** Settles one doubt about an import, or confirms the import as a whole. */
-  v.object({ action: v.literal('checked'), only: v.optional(Check) }),
+  v.object({ action: v.literal('checked'), only: v.optional(ImportDoubt) }),
   /** Shows another version of an import. They count from 1. */
   v.object({ action: v.literal('version'), number: count }),
   /** Turns a box into a note, or a note into a box with arrows from and to others. */
   v.object({ action: v.literal('convert'), id: text, from: v.optional(text), to: v.optional(text) }),
   /** Replaces all places. */
-  v.object({ action: v.literal('place'), places: v.array(Place) }),
+  v.object({ action: v.literal('place'), places: v.array(BoardPosition) }),
   /** Moves a box or a frame into a frame, or out of it. */
   v.object({ action: v.literal('move'), ...Home.entries, needsPlace: v.optional(flag) }),
   v.object({ action: v.literal('label'), ...ends, label: text }),
@@ -220,13 +220,13 @@ export const SingleEdit = v.variant('action', [
 ]);
 export type SingleEdit = v.InferOutput<typeof SingleEdit>;
 
-export const Edit = v.variant('action', [
+export const DesignEdit = v.variant('action', [
   ...SingleEdit.options,
   v.object({ action: v.literal('several'), edits: v.array(SingleEdit) }),
   /** Undo and redo. It fails if the text is no longer `from`. */
   v.object({ action: v.literal('restore'), from: text, to: text }),
 ]);
-export type Edit = v.InferOutput<typeof Edit>;
+export type DesignEdit = v.InferOutput<typeof DesignEdit>;
 
 /** A row of one of the answers. In a comparison, `side` says of which design. */
 const RunRef = v.object({
@@ -245,7 +245,7 @@ export const designContract = {
   state: DesignState,
   methods: {
     /** Changes the text, in one step that the editor can undo. */
-    edit: { params: Edit, result: DesignState },
+    edit: { params: DesignEdit, result: DesignState },
     /** Writes the counts that the load needs into the text, in one step too. */
     size: update,
     whatBreaks: update,
@@ -256,7 +256,7 @@ export const designContract = {
     snapshot: { params: v.object({ factor }), result: v.nullable(Snapshot) },
     /** Runs a row of "What breaks first?", or a fault of a box or a frame. Null if another run has replaced it. */
     play: {
-      params: v.union([v.object({ row: count }), v.object({ id: text, fault: Fault, factor })]),
+      params: v.union([v.object({ row: count }), v.object({ id: text, fault: BoxFault, factor })]),
       result: v.nullable(Playback),
     },
     /** Opens the run of a row at its moment, or else a new run of the design. */

@@ -1,6 +1,6 @@
 /** The fields that the whiteboard offers while a load or an incident tests its drawing. */
 import * as v from 'valibot';
-import { Target, type Edit } from './design.ts';
+import { Target, type DesignEdit } from './design.ts';
 
 /** The name of an arrow's switch "The caller waits", which isn't a setting. */
 export const WAITS = 'waits';
@@ -34,7 +34,7 @@ export function findField<Each extends FieldRef>(
 }
 
 /** The field that an edit sets, if it sets one. */
-export function findEditedField(edit: Edit): FieldRef | undefined {
+export function findEditedField(edit: DesignEdit): FieldRef | undefined {
   const set = (edit.action === 'several' ? edit.edits : [edit]).find((each) => each.action === 'set');
   return set && { target: set.target, name: set.name };
 }

@@ -52,7 +52,7 @@ export const Snapshot = v.object({
 export type Snapshot = v.InferOutput<typeof Snapshot>;
 
 /** The path of a kind of request, like a trace. */
-export const Trace = v.object({
+export const RequestTrace = v.object({
   name: text,
   summary: text,
   boxes: v.array(text),
@@ -60,10 +60,10 @@ export const Trace = v.object({
   remarks: v.array(text),
   hops: v.array(v.object(ends)),
 });
-export type Trace = v.InferOutput<typeof Trace>;
+export type RequestTrace = v.InferOutput<typeof RequestTrace>;
 
-export const Fault = v.picklist(['crash', 'slow', 'empty']);
-export type Fault = v.InferOutput<typeof Fault>;
+export const BoxFault = v.picklist(['crash', 'slow', 'empty']);
+export type BoxFault = v.InferOutput<typeof BoxFault>;
 
 /** A run, with a snapshot for each second. */
 /** A measured value with its name in a sentence, such as "the backlog at SQS" and "12,000". */

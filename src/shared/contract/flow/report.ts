@@ -23,14 +23,14 @@ const StoryRow = v.object({
 export type StoryRow = v.InferOutput<typeof StoryRow>;
 
 /** A counterexample as a sequence diagram. */
-export const Story = v.object({
+export const FlowStory = v.object({
   /** The names of the lanes: the clients, then the boxes. */
   lanes: v.array(text),
   /** The id of each lane's box, or null for a client. */
   boxes: v.array(v.nullable(text)),
   rows: v.array(StoryRow),
 });
-export type Story = v.InferOutput<typeof Story>;
+export type FlowStory = v.InferOutput<typeof FlowStory>;
 
 /** `line` counts from 0, in the drawing. */
 const FlowProblem = v.object({ message: text, line: index });
@@ -74,14 +74,14 @@ export const FlowReport = v.object({
   notes: v.exactOptional(v.array(FlowProblem)),
   faults: v.exactOptional(v.array(FaultResult)),
   /** For a flow that passes, one request from start to finish without a fault. */
-  example: v.exactOptional(Story),
+  example: v.exactOptional(FlowStory),
   failure: v.nullable(
     v.object({
       /** What an interviewer asks before showing the counterexample. */
       probe: text,
       /** The kind of damage. Null if a refund has undone it, if an invariant is broken, or for a stored kind that no rule has any more. */
       damage: v.fallback(v.nullable(v.picklist(DAMAGE_KINDS)), null),
-      story: Story,
+      story: FlowStory,
       /** The flaw's name and cause. Missing in the reports that earlier versions stored. */
       diagnosis: v.exactOptional(Diagnosis),
       /** The other promises that some run breaks, the worst first. The report's own is worse than all of them. */

@@ -58,8 +58,8 @@ const Setup = v.object({
   unmodeled: v.exactOptional(v.object({ reason: text, question: text, isUnfit: v.exactOptional(v.boolean()) })),
 });
 
-export const Prediction = v.picklist(['held', 'broke']);
-export type Prediction = v.InferOutput<typeof Prediction>;
+export const ChallengePrediction = v.picklist(['held', 'broke']);
+export type ChallengePrediction = v.InferOutput<typeof ChallengePrediction>;
 
 /** A `ChallengeResult` without its playback, or the result of a race. */
 export const TrialResult = v.object({
@@ -105,7 +105,7 @@ const TrialView = v.object({
       headline: text,
       reason: text,
       details: list(text),
-      predicted: v.optional(Prediction),
+      predicted: v.optional(ChallengePrediction),
       isOutdated: v.boolean(),
       isFromEarlierScenario: v.optional(v.boolean()),
     }),
@@ -149,7 +149,7 @@ export const ChallengeMove = v.variant('kind', [
   /** An empty path brings our proposal back. */
   v.object({ kind: v.literal('route'), operation: text, path: v.array(text) }),
   v.object({ kind: v.literal('apply'), mechanisms: v.array(AppliedMechanism) }),
-  v.object({ kind: v.literal('run'), predicted: v.optional(Prediction) }),
+  v.object({ kind: v.literal('run'), predicted: v.optional(ChallengePrediction) }),
   v.object({ kind: v.literal('cancel') }),
   /** "Something else": leaves the challenge unchecked, and asks about it in words. */
   v.object({ kind: v.literal('discuss') }),

@@ -4,8 +4,8 @@ import * as v from 'valibot';
 const text = v.string();
 
 /** Only earlier versions gave the mark `differs`. */
-export const Mark = v.picklist(['does', 'differs', 'missed']);
-export type Mark = v.InferOutput<typeof Mark>;
+export const PointMark = v.picklist(['does', 'differs', 'missed']);
+export type PointMark = v.InferOutput<typeof PointMark>;
 
 export const ComparedRow = v.object({
   id: text,
@@ -13,7 +13,7 @@ export const ComparedRow = v.object({
   strong: text,
   /** What the candidate said about it in the walk-through. */
   own: v.optional(text),
-  mark: v.optional(Mark),
+  mark: v.optional(PointMark),
   /** Whether a language model found the point in the candidate's answer, with the words and its note. */
   finding: v.optional(v.object({ verdict: v.picklist(['met', 'partly', 'missed']), quote: text, note: text })),
 });

@@ -1,6 +1,6 @@
 /** The two panels about a candidate's own work: stories with their rounds, and a system that they built. */
 import * as v from 'valibot';
-import { DrawingView, Edit } from '../design/design.ts';
+import { DrawingView, DesignEdit } from '../design/design.ts';
 import { afterTask, continueMethod } from '../course/next-step.ts';
 import type { PanelContract } from '../messaging/protocol.ts';
 
@@ -23,8 +23,8 @@ const Reading = v.object({
 });
 
 /** A language model's feedback, or null if the user wants no language model. */
-const Feedback = v.nullable(v.object({ ...Reading.entries, text }));
-export type Feedback = v.InferOutput<typeof Feedback>;
+const FeedbackView = v.nullable(v.object({ ...Reading.entries, text }));
+export type FeedbackView = v.InferOutput<typeof FeedbackView>;
 
 function answerMethods<State extends v.GenericSchema>(state: State) {
   return {
@@ -76,13 +76,13 @@ const StoryView = v.object({
   points: Points,
   /** What an interviewer would ask, going by the ticks. */
   followUps: texts,
-  feedback: Feedback,
+  feedback: FeedbackView,
 });
 export type StoryView = v.InferOutput<typeof StoryView>;
 
 const Exchange = v.object({ question: text, answer: text });
 
-const QuestionView = v.object({
+const ExperienceQuestionView = v.object({
   page: v.literal('question'),
   title: text,
   step: number,
@@ -101,7 +101,7 @@ const QuestionView = v.object({
   /** The state of the interviewing model. It is omitted unless a language model asks the follow-ups, or could. */
   interviewer: v.exactOptional(v.object({ ...Reading.entries, isLeading: flag })),
 });
-export type QuestionView = v.InferOutput<typeof QuestionView>;
+export type ExperienceQuestionView = v.InferOutput<typeof ExperienceQuestionView>;
 
 const HandoverView = v.object({ page: v.literal('handover'), title: text, minutes: number });
 
@@ -122,14 +122,14 @@ const ReviewView = v.object({
       isInBank: flag,
     }),
   ),
-  feedback: Feedback,
+  feedback: FeedbackView,
 });
 export type ReviewView = v.InferOutput<typeof ReviewView>;
 
 const StoriesState = v.variant('page', [
   BankView,
   v.object({ ...StoryView.entries, ...afterTask }),
-  QuestionView,
+  ExperienceQuestionView,
   HandoverView,
   v.object({ ...ReviewView.entries, ...afterTask }),
 ]);
@@ -201,7 +201,7 @@ const ProjectState = v.object({
     spots: v.array(v.object({ title: text, evidence: text, answer: text })),
     open: texts,
   }),
-  feedback: Feedback,
+  feedback: FeedbackView,
 });
 export type ProjectState = v.InferOutput<typeof ProjectState>;
 
@@ -212,7 +212,7 @@ export const projectContract = {
     ...continueMethod,
     /** The candidate has answered every question aloud. */
     rehearsed: { params: nothing, result: ProjectState },
-    draw: { params: Edit, result: ProjectState },
+    draw: { params: DesignEdit, result: ProjectState },
     run: { params: nothing, result: ProjectState },
     cancel: { params: nothing, result: ProjectState },
     openRun: { params: v.object({ spot: text }), result: nothing },

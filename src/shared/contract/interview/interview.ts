@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { PosedQuestion, PosingState } from './any-question.ts';
 import { ChallengeMove, ChallengeView } from './challenge-step.ts';
-import { Mark } from './comparison.ts';
+import { PointMark } from './comparison.ts';
 import { DiveOutcome } from './dives.ts';
 import { Playback } from '../design/live.ts';
 import { afterTask, continueMethod } from '../course/next-step.ts';
@@ -80,7 +80,7 @@ export const interviewContract = {
     /** Returns the playback of the open challenge's latest run. */
     playback: { params: v.null(), result: v.nullable(Playback), isConcurrent: true },
     /** Marks a row of the comparison, or takes its mark back. */
-    compare: { params: v.object({ row: v.string(), mark: v.nullable(Mark) }), result: InterviewState },
+    compare: { params: v.object({ row: v.string(), mark: v.nullable(PointMark) }), result: InterviewState },
     /** Opens what a "Practice" line of the review refers to. */
     practice: { params: Exercise, result: v.null() },
     /** Repeats a challenge's last run, by the challenge's id, or a conversation's run, by its number. */

@@ -3,19 +3,19 @@ import * as v from 'valibot';
 import type { PanelContract } from '../messaging/protocol.ts';
 import { QuestionRow, searchMethods } from '../course/question-list.ts';
 
-export const Offer = v.object({ id: v.string(), label: v.string(), detail: v.string() });
-export type Offer = v.InferOutput<typeof Offer>;
+export const MockOffer = v.object({ id: v.string(), label: v.string(), detail: v.string() });
+export type MockOffer = v.InferOutput<typeof MockOffer>;
 
 export const MockListState = v.object({
   /** The unfinished interviews, the latest first, and then the scenario that fits the learner. */
-  next: v.array(Offer),
+  next: v.array(MockOffer),
   /** The `name` of each is the id that starts it. */
   scenarios: v.array(QuestionRow),
   /** Each scenario's crux, by its name. With these, the page lists the solutions in place of the mocks. */
   cruxes: v.exactOptional(v.record(v.string(), v.string())),
-  rounds: v.array(Offer),
+  rounds: v.array(MockOffer),
   /** The finished interviews, the latest first. */
-  past: v.array(Offer),
+  past: v.array(MockOffer),
   /** Whether a language model can lead an interview. Null if the learner wants none. */
   canTalk: v.nullable(v.boolean()),
 });

@@ -10,7 +10,7 @@ const text = v.string();
 
 /** What happened in a test of the design, in the order in which a review lists them. */
 export const OUTCOMES = ['still breaks', 'broke, then held', 'held', 'not tested'] as const;
-export type Outcome = (typeof OUTCOMES)[number];
+export type InterviewOutcome = (typeof OUTCOMES)[number];
 
 /** A link to what teaches a flaw. */
 export const PracticeLink = v.object({ label: text, exercise: Exercise });

@@ -5,8 +5,8 @@ import { ReaderState, Said } from '../course/questions.ts';
 const text = v.string();
 
 /** What an interview has sent to language models. `tokens` counts the input. */
-export const Usage = v.object({ requests: v.number(), tokens: v.number() });
-export type Usage = v.InferOutput<typeof Usage>;
+export const ModelUsage = v.object({ requests: v.number(), tokens: v.number() });
+export type ModelUsage = v.InferOutput<typeof ModelUsage>;
 
 /** After this many requests, a mock asks whether to go on. Fifteen messages and six runs take about that many. */
 export const DEFAULT_REQUESTS = 30;
@@ -27,7 +27,7 @@ export const ConversationState = v.object({
   shown: v.nullable(v.number()),
   /** When the time is up, in milliseconds since 1970. */
   endsAt: v.number(),
-  usage: Usage,
+  usage: ModelUsage,
   /** The interviewer's feedback in Markdown, and the titles of the topics that it has chosen for Practice. */
   feedback: v.exactOptional(v.object({ text, practice: v.array(text) })),
   models: ReaderState.entries.models,

@@ -8,23 +8,23 @@ import * as v from 'valibot';
 /**
  * A new value; a record with the changes of some of its fields; or a list that says where each of its items came from.
  */
-export type Change =
+export type ValueChange =
   | { readonly to: unknown }
   | {
-      readonly parts: readonly (readonly [name: string, change: Change])[];
+      readonly parts: readonly (readonly [name: string, change: ValueChange])[];
       /** The names of all of the record's fields, in their order, if any has been added or removed. */
       readonly names?: readonly string[];
     }
   | { readonly items: readonly ItemChange[] };
 
 /** The item's index in the old list, and its change if there is one. */
-type ItemChange = number | readonly [before: number, change: Change];
+type ItemChange = number | readonly [before: number, change: ValueChange];
 
 /**
  * This validator is written by hand, because this runs many times a second and a schema would take longer than
  * everything else together.
  */
-export const Change = v.custom<Change>(isChange);
+export const ValueChange = v.custom<ValueChange>(isChange);
 
 function isChange(value: unknown): boolean {
   if (!isRecord(value)) return false;
@@ -48,7 +48,7 @@ function isPair(value: unknown, isFirst: (first: unknown) => boolean): boolean {
 }
 
 /** The change that turns one value into another; null if they are equal. */
-export function computeChange(before: unknown, after: unknown): Change | null {
+export function computeChange(before: unknown, after: unknown): ValueChange | null {
   if (before === after) return null;
   if (Array.isArray(before) && Array.isArray(after)) return changeOfList(before, after);
   if (isRecord(before) && isRecord(after)) return changeOfRecord(before, after);
@@ -59,7 +59,7 @@ export function computeChange(before: unknown, after: unknown): Change | null {
  * Applies a change to a value.
  * @param before isn't modified
  */
-export function applyChange(before: unknown, change: Change | null): unknown {
+export function applyChange(before: unknown, change: ValueChange | null): unknown {
   if (change === null) return before;
   if ('to' in change) return change.to;
   if ('items' in change) return change.items.map((item) => changedItem(before as readonly unknown[], item));
@@ -84,10 +84,10 @@ function isRecord(value: unknown): value is Plain {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-function changeOfRecord(before: Plain, after: Plain): Change | null {
+function changeOfRecord(before: Plain, after: Plain): ValueChange | null {
   const names = Object.keys(after);
   let hasSameFields = names.length === Object.keys(before).length;
-  const parts: [string, Change][] = [];
+  const parts: [string, ValueChange][] = [];
   for (const name of names) {
     // JSON can't carry a change to undefined.
     if (after[name] === undefined && before[name] !== undefined) return { to: after };
@@ -101,7 +101,7 @@ function changeOfRecord(before: Plain, after: Plain): Change | null {
 }
 
 /** When an item disappears, as a message does on arrival, the ones after it move up. So items are matched by id. */
-function changeOfList(before: readonly unknown[], after: readonly unknown[]): Change | null {
+function changeOfList(before: readonly unknown[], after: readonly unknown[]): ValueChange | null {
   let places: ReadonlyMap<unknown, number> | undefined;
   const placeOf = (id: unknown): number | undefined =>
     (places ??= new Map(before.map((item, index) => [idOf(item), index]))).get(id);

@@ -12,8 +12,8 @@ import {
   type MethodName,
   type PanelContract,
   type Params,
-  type Result,
-  type State,
+  type MethodResult,
+  type PanelState,
 } from './protocol.ts';
 
 interface Subscription {
@@ -28,9 +28,9 @@ export interface MessagePort {
 
 /** A panel's state, and its handlers for requests from the webview. */
 export interface PanelModel<C extends PanelContract> {
-  state(): Promise<State<C>>;
+  state(): Promise<PanelState<C>>;
   readonly methods: {
-    readonly [M in MethodName<C>]: (params: Params<C, M>, signal: AbortSignal) => Promise<Result<C, M>>;
+    readonly [M in MethodName<C>]: (params: Params<C, M>, signal: AbortSignal) => Promise<MethodResult<C, M>>;
   };
   /** Plain data from which the panel can be restored after a window reload. */
   restoreData(): unknown;
@@ -65,7 +65,7 @@ export class Channel<C extends PanelContract> {
   private pageLook: unknown;
   private shown: unknown = null;
   /** The last state that was sent, and how many there have been. */
-  private state: State<C> | undefined;
+  private state: PanelState<C> | undefined;
   private revision = 0;
   private queue: Promise<void> = Promise.resolve();
   /** A push that is waiting for its turn. */
@@ -206,7 +206,7 @@ export class Channel<C extends PanelContract> {
   }
 
   /** Answers with only the changes if the page knows the last state that was sent; otherwise the whole state. */
-  private stateAnswer({ id, knows }: Request, state: State<C>): HostMessage {
+  private stateAnswer({ id, knows }: Request, state: PanelState<C>): HostMessage {
     const before = knows === this.revision ? this.state : undefined;
     const revision = this.next(state);
     const restore = this.options.model.restoreData();
@@ -229,7 +229,7 @@ export class Channel<C extends PanelContract> {
   }
 
   /** @returns the revision of a state that is about to be sent */
-  private next(state: State<C>): number {
+  private next(state: PanelState<C>): number {
     this.state = state;
     this.revision += 1;
     return this.revision;

@@ -15,7 +15,7 @@
  * For assistants, a page reports the counterexample that it `shows`, and a click on *Explain in Chat* (`explain`).
  */
 import * as v from 'valibot';
-import { Change } from './changes.ts';
+import { ValueChange } from './changes.ts';
 
 /** Raise this when a message changes its format. A webview from an older version is then told to reload. */
 export const PROTOCOL_VERSION = 2;
@@ -66,7 +66,7 @@ export const HostMessage = v.variant('kind', [
     kind: v.literal('change'),
     id: RequestId,
     revision: Revision,
-    change: v.nullable(Change),
+    change: v.nullable(ValueChange),
     restore: v.optional(v.unknown()),
   }),
   v.object({ kind: v.literal('error'), id: RequestId, message: v.string() }),
@@ -87,7 +87,7 @@ export interface PanelContract {
   readonly methods: Readonly<Record<string, MethodSchema>>;
 }
 
-export type State<C extends PanelContract> = v.InferOutput<C['state']>;
+export type PanelState<C extends PanelContract> = v.InferOutput<C['state']>;
 export type MethodName<C extends PanelContract> = keyof C['methods'] & string;
 export type Params<C extends PanelContract, M extends MethodName<C>> = v.InferOutput<C['methods'][M]['params']>;
-export type Result<C extends PanelContract, M extends MethodName<C>> = v.InferOutput<C['methods'][M]['result']>;
+export type MethodResult<C extends PanelContract, M extends MethodName<C>> = v.InferOutput<C['methods'][M]['result']>;

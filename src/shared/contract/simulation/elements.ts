@@ -65,8 +65,8 @@ export const OperationView = v.object({
 export type OperationView = v.InferOutput<typeof OperationView>;
 
 /** Two operations, by their ids. The first must come before the second. */
-export const ArrowView = v.object({ from: index, to: index, meaning: v.string() });
-export type ArrowView = v.InferOutput<typeof ArrowView>;
+export const OrderArrowView = v.object({ from: index, to: index, meaning: v.string() });
+export type OrderArrowView = v.InferOutput<typeof OrderArrowView>;
 
 /** Whether a history satisfies a consistency model. `open` means that this is undecided, perhaps only for now. */
 export const RungView = v.object({
@@ -78,7 +78,7 @@ export const RungView = v.object({
   /** Ids of operations: all in an order that explains them, or the few that no order explains. */
   operations: v.array(index),
   /** Why no order explains them: together, the arrows form a circle. */
-  arrows: v.exactOptional(v.array(ArrowView)),
+  arrows: v.exactOptional(v.array(OrderArrowView)),
 });
 export type RungView = v.InferOutput<typeof RungView>;
 

@@ -11,10 +11,10 @@ import { ParameterView } from './parameters.ts';
 import { PlayInput, PlayView, Ruling } from './playground.ts';
 import type { PanelContract } from '../messaging/protocol.ts';
 import { SearchJob, SearchOrder } from './search.ts';
-import { Picture, SpaceTimePage, SpaceTimeRequest } from './space-time.ts';
+import { SavedPicture, SpaceTimePage, SpaceTimeRequest } from './space-time.ts';
 import { Telling } from './steps.ts';
 import { MainView } from './views/main-view.ts';
-import { Story } from './views/network.ts';
+import { NetworkStory } from './views/network.ts';
 import {
   Action,
   LogWords,
@@ -79,7 +79,7 @@ export const SimulationView = v.object({
   /** The picture that the scene has picked; without one, it's the network. */
   main: v.exactOptional(MainView),
   /** The story of the plain network. */
-  story: v.exactOptional(Story),
+  story: v.exactOptional(NetworkStory),
   /** The names of the simulation's main views, and that of `main`. */
   views: v.exactOptional(v.object({ names: v.array(v.string()), shown: v.nullable(v.string()) })),
   /**
@@ -210,7 +210,7 @@ export const MomentView = v.object({ step: v.pipe(index, v.minValue(1)), time: m
 export type MomentView = v.InferOutput<typeof MomentView>;
 
 /** The point at which the current branch and another one diverge. */
-export const ComparisonView = v.object({
+export const BranchComparisonView = v.object({
   branch: index,
   /** Where the branches diverge, in words. */
   text: v.string(),
@@ -222,7 +222,7 @@ export const ComparisonView = v.object({
   /** The last common events, and the first ones of each branch after that. */
   events: v.object({ common: v.array(EventView), here: v.array(EventView), there: v.array(EventView) }),
 });
-export type ComparisonView = v.InferOutput<typeof ComparisonView>;
+export type BranchComparisonView = v.InferOutput<typeof BranchComparisonView>;
 
 /** Why a node's field or role has its value at the cursor. */
 export const WhyView = v.object({
@@ -317,10 +317,10 @@ export const simulationContract = {
     /** A page of the current branch for the space-time diagram. It ends where the branch does. */
     spaceTime: { params: SpaceTimeRequest, result: SpaceTimePage },
     /** Asks where to save a picture of the run. Answers without waiting for the user. */
-    savePicture: { params: Picture, result: v.literal(true) },
+    savePicture: { params: SavedPicture, result: v.literal(true) },
     /** Why a node's field has its value at the cursor. `label` is one of its fields, or `role`. */
     why: { params: v.object({ node: NodeId, label: v.string() }), result: WhyView },
-    compare: { params: v.object({ branch: index }), result: ComparisonView },
+    compare: { params: v.object({ branch: index }), result: BranchComparisonView },
     /** Begins a job that shrinks the run in which the property is violated. The result opens as a branch. */
     shrink: { params: v.object({ property: v.string() }), result: SimulationView },
     /**

@@ -3,7 +3,7 @@
 /** Whole microseconds, as in the engine. */
 type Micros = number;
 
-export type Telling = readonly [title: string, explanation: string];
+export type SlowdownText = readonly [title: string, explanation: string];
 
 /** A fault that makes some part of a node take a given time, until it is set to 0. */
 export interface Slowdown {
@@ -17,9 +17,9 @@ export interface Slowdown {
   readonly example: string;
   readonly effect: string;
   readonly name: (node: string) => string;
-  readonly tell: (node: string, time: string) => Telling;
+  readonly tell: (node: string, time: string) => SlowdownText;
   readonly nameRepair: (node: string) => string;
-  readonly tellRepair: (node: string) => Telling;
+  readonly tellRepair: (node: string) => SlowdownText;
   /** What the panel says about a node that has it. */
   readonly condition: (time: string) => string;
   /** The panel's form. `suggestion` is in milliseconds. */

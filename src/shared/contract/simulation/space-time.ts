@@ -77,8 +77,8 @@ export type PictureFormat = v.InferOutput<typeof PictureFormat>;
 export const LARGEST_PICTURE = 30_000_000;
 
 /** A picture to save: SVG as text, PNG in base 64. */
-export const Picture = v.object({
+export const SavedPicture = v.object({
   format: PictureFormat,
   data: v.pipe(v.string(), v.minLength(1), v.maxLength(LARGEST_PICTURE)),
 });
-export type Picture = v.InferOutput<typeof Picture>;
+export type SavedPicture = v.InferOutput<typeof SavedPicture>;

@@ -21,11 +21,11 @@ import type {
 } from '../../../shared/contract/simulation/simulation.ts';
 import type { Remark } from '../../../shared/contract/simulation/views/tone.ts';
 import type { MainView } from '../../../shared/contract/simulation/views/main-view.ts';
-import type { Story } from '../../../shared/contract/simulation/views/network.ts';
+import type { NetworkStory } from '../../../shared/contract/simulation/views/network.ts';
 import { Monitors, type Monitor, type Property } from '../../../engine/check/monitor.ts';
 import type { SearchProblem } from '../../../engine/check/search/goals.ts';
-import type { Subject } from '../../../engine/check/shrinking/failing-run.ts';
-import type { Command, Vocabulary } from '../../../engine/scene/vocabulary.ts';
+import type { ShrinkSubject } from '../../../engine/check/shrinking/failing-run.ts';
+import type { NodeCommand, Vocabulary } from '../../../engine/scene/vocabulary.ts';
 import type { NameOf } from '../../../engine/sim/names.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
@@ -120,14 +120,14 @@ export interface SearchDefinition<Message> {
 }
 
 export interface Shrinking<Message> extends Pick<
-  Subject<Values, Message>,
+  ShrinkSubject<Values, Message>,
   'always' | 'without' | 'renamed' | 'simpler'
 > {
   /** Properties that are violated when a deadline passes. */
   readonly goals?: readonly string[];
 }
 
-export interface Size {
+export interface ClusterSize {
   readonly servers: number;
   readonly clients: number;
 }
@@ -221,7 +221,7 @@ export interface SimulationDefinition<Message> {
    * @param values of the other simulation
    * @returns undefined if there are none
    */
-  sizedAs(size: Size, values: Values): Values | undefined;
+  sizedAs(size: ClusterSize, values: Values): Values | undefined;
   /** The faults and commands in the first run; none by default. */
   schedule?(values: Values): Schedule;
   /**
@@ -247,14 +247,14 @@ export interface SimulationDefinition<Message> {
    * The form for a node's commands; undefined if it takes none.
    * @param told commands so far, in order
    */
-  commandForm(node: NodeId, system: System<Message>, told: readonly Command[]): CommandFormView | undefined;
+  commandForm(node: NodeId, system: System<Message>, told: readonly NodeCommand[]): CommandFormView | undefined;
   /**
    * Checks a command. It is only called for nodes that take commands.
    * @throws UserError for a command that can't be read, or for one with an unknown or a used name
    */
-  checkCommand(command: Command, system: System<Message>, told: readonly Command[]): void;
+  checkCommand(command: NodeCommand, system: System<Message>, told: readonly NodeCommand[]): void;
   /** What a click on a node that takes commands offers; the suggestions of its form by default. */
-  offers?(node: Node<Message>, moment: PicturedMoment<Message>, told: readonly Command[]): Offers;
+  offers?(node: Node<Message>, moment: PicturedMoment<Message>, told: readonly NodeCommand[]): Offers;
   /** Whether a learner's code replaces a part of the reference, so its runs can't be repeated elsewhere. */
   readonly runsOwnCode?: true;
   /** How many commands a node has taken and not begun, if the views don't show them. Less than one means none. */
@@ -331,7 +331,7 @@ export interface SimulationDefinition<Message> {
   /** The view of a run for which no scene has picked one; the network by default. */
   readonly defaultView?: string;
   /** The messages that stay in the plain network. A network view of the simulation's own has its own story. */
-  story?(moment: TracedMoment<Message>): Story | undefined;
+  story?(moment: TracedMoment<Message>): NetworkStory | undefined;
 }
 
 type Mandatory =
@@ -345,13 +345,14 @@ type Mandatory =
   | 'vocabulary';
 
 /** The part of a definition that a simulation has to write: the mandatory members, and others as needed. */
-export type Sketch<Message> = Pick<SimulationDefinition<Message>, Mandatory> & Partial<SimulationDefinition<Message>>;
+export type DefinitionDraft<Message> = Pick<SimulationDefinition<Message>, Mandatory> &
+  Partial<SimulationDefinition<Message>>;
 
 /**
  * Fills in the members that a sketch leaves out. By default there are no properties to check, nodes take no commands
  * and keep no log, and events get the general descriptions.
  */
-export function defineSimulation<Message>(sketch: Sketch<Message>): SimulationDefinition<Message> {
+export function defineSimulation<Message>(sketch: DefinitionDraft<Message>): SimulationDefinition<Message> {
   return {
     // Slow enough to see a message travel.
     pace: 50 * MILLISECOND,

@@ -1,5 +1,5 @@
 /** The parameters for random faults. */
-import type { Goal } from '../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../engine/check/liveness.ts';
 import { chaosOf, FAULT_LEVELS, drawRandomSchedule } from '../../../engine/sim/chaos.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { Random } from '../../../engine/sim/random.ts';
@@ -51,7 +51,7 @@ export function drawFaults(values: Values, nodes: readonly NodeId[], bystanders:
  * Waives the goal while a fault caused by the user lasts, because progress is only promised once all failures are
  * repaired.
  */
-export function whereRepaired<Message>(goal: Goal<Message>): Goal<Message> {
+export function whereRepaired<Message>(goal: LivenessGoal<Message>): LivenessGoal<Message> {
   return { ...goal, isReached: (simulator, begun) => !isRepaired(simulator) || goal.isReached(simulator, begun) };
 }
 

@@ -4,7 +4,7 @@
  *
  *     ofClient.number('done', 'Pieces of work that are done.', ({ done }) => done).shownAs('pieces done')
  */
-import type { Value } from '../../../engine/scene/scene.ts';
+import type { SceneValue } from '../../../engine/scene/scene.ts';
 import type { FieldWord } from '../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { Field, NameOf, NodeDescription } from './definition.ts';
@@ -14,13 +14,13 @@ export interface NodeField {
    * The field's word in scenarios; left out if scenarios can't refer to it. `read` returns undefined if the node
    * doesn't have the field now.
    */
-  readonly word?: FieldWord & { read(node: Node<unknown>): Value | undefined };
+  readonly word?: FieldWord & { read(node: Node<unknown>): SceneValue | undefined };
   /** The field's rows in the inspector; left out if it has none. */
   rows?(node: Node<unknown>, nameOf: NameOf): readonly Field[];
 }
 
 /** The value of a row. Undefined hides the row. */
-type Shown = Value | undefined;
+type Shown = SceneValue | undefined;
 
 interface WordField<Subject, Read> extends NodeField {
   /** Shows the word's value in the inspector too, under this label. */
@@ -64,7 +64,7 @@ export function fieldsFrom<Subject>(subjectOf: (node: Node<unknown>) => Subject 
       return value === undefined ? [] : [{ label: nameOf.command(label), value: nameOf.word(String(value)) }];
     });
   const wordOf =
-    (type: FieldWord['type']): MakeWord<Subject, Value> =>
+    (type: FieldWord['type']): MakeWord<Subject, SceneValue> =>
     (name, meaning, read) => {
       const readNode = (node: Node<unknown>) => {
         const subject = subjectOf(node);
@@ -100,7 +100,7 @@ export function fieldsOnDisk(isAt: (node: Node<unknown>) => boolean): FieldsOf<N
 }
 
 /** A format that keeps a row visible while its word has no value. */
-export function orElse(fallback: string): (value: Shown) => Value {
+export function orElse(fallback: string): (value: Shown) => SceneValue {
   return (value) => value ?? fallback;
 }
 

@@ -1,12 +1,12 @@
 /** Helps a simulation say what a click on its nodes offers. */
 import type { Dial, Offers } from '../../../shared/contract/simulation/offers.ts';
-import type { Command } from '../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../engine/scene/vocabulary.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { TracedMoment } from './definition.ts';
 import { formatCount } from './format.ts';
 
 /** An amount that a node changes on a command such as `load 4000`. */
-export interface Amount {
+export interface AdjustableAmount {
   readonly title: string;
   readonly verb: string;
   /** The dial's steps, from the least to the most. */
@@ -17,7 +17,11 @@ export interface Amount {
 }
 
 /** The dial of an amount. An amount between two steps gets a step of its own, so that the dial never misstates it. */
-export function dialOf({ title, verb, steps, unit, initial }: Amount, node: NodeId, told: readonly Command[]): Dial {
+export function dialOf(
+  { title, verb, steps, unit, initial }: AdjustableAmount,
+  node: NodeId,
+  told: readonly NodeCommand[],
+): Dial {
   const latest = Number(findLatestArgument(verb, node, told) ?? initial);
   const all = [...new Set([...steps, initial, latest].filter(Number.isFinite))].sort((one, other) => one - other);
   return {
@@ -28,7 +32,7 @@ export function dialOf({ title, verb, steps, unit, initial }: Amount, node: Node
 }
 
 /** The argument of a node's latest command with this verb. */
-export function findLatestArgument(verb: string, node: NodeId, told: readonly Command[]): string | undefined {
+export function findLatestArgument(verb: string, node: NodeId, told: readonly NodeCommand[]): string | undefined {
   const words = told.filter((each) => each.node === node).map(({ command }) => command.trim().split(/\s+/));
   return words.findLast(([first]) => first === verb)?.[1];
 }
@@ -37,8 +41,8 @@ export function findLatestArgument(verb: string, node: NodeId, told: readonly Co
 export function listSinceCrash(
   node: NodeId,
   { trace, step }: TracedMoment<unknown>,
-  told: readonly Command[],
-): Command[] {
+  told: readonly NodeCommand[],
+): NodeCommand[] {
   const inputs = trace.inputsUntil(step).filter((input) => input.node === node);
   const crash = inputs.findLastIndex(({ kind }) => kind === 'crash');
   const forgotten = inputs.slice(0, crash + 1).filter(({ kind }) => kind === 'command').length;

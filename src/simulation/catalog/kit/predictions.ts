@@ -8,7 +8,7 @@ import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import type { NameOf, Narration, Predict, Prediction } from './definition.ts';
 
 /** A run that can be extended. `reach` extends it to a step and says whether it got there. */
-export interface Foresight {
+export interface ExtendableRun {
   readonly run: Run<unknown>;
   reach(step: number): Promise<boolean>;
 }
@@ -22,7 +22,7 @@ const FORESIGHT = 20_000;
  */
 export async function findNextPrediction(
   predict: Predict,
-  { run, reach }: Foresight,
+  { run, reach }: ExtendableRun,
   from: number,
   nameOf: NameOf,
   narrate: (event: TraceEvent) => Narration,
@@ -60,7 +60,7 @@ function isSeen({ outcomes }: Prediction, run: Run<unknown>, step: number, asked
 /** Finds the later step that settles the question. */
 async function settle(
   { outcomes }: Prediction,
-  { run, reach }: Foresight,
+  { run, reach }: ExtendableRun,
   asked: number,
   last: number,
 ): Promise<{ readonly step: number; readonly event: TraceEvent; readonly outcome: number } | undefined> {

@@ -5,7 +5,7 @@
 import type { NodeId } from '../../../engine/sim/process.ts';
 
 /** Whether a node can take part, or why not. A `lost` node can't take part anymore, whatever is repaired. */
-export type Condition = 'up' | 'crashed' | 'paused' | 'lost';
+export type NodeCondition = 'up' | 'crashed' | 'paused' | 'lost';
 
 export interface Ensemble {
   /** Nodes that can lead, ascending. */
@@ -13,7 +13,7 @@ export interface Ensemble {
   /** Nodes whose answers count, ascending. */
   readonly members: readonly NodeId[];
   isQuorum(members: readonly NodeId[]): boolean;
-  conditionOf(node: NodeId): Condition;
+  conditionOf(node: NodeId): NodeCondition;
   /** Whether the link is cut in this direction. */
   isCut(from: NodeId, to: NodeId): boolean;
 }

@@ -6,7 +6,7 @@ import type { Reference } from '../../../shared/contract/simulation/simulation.t
 import type { Beyond, BrokenRun, Prevention, Remedy, Values } from './definition.ts';
 
 /** A rule that nodes can be made to break. */
-export interface Flaw {
+export interface ProtocolFlaw {
   readonly title: string;
   readonly rule: string;
   /**
@@ -19,7 +19,7 @@ export interface Flaw {
 
 export interface Advice extends Pick<Prevention, 'beyond'> {
   /** The rule that nodes break with these values, if any. */
-  flawOf(values: Values): Flaw | undefined;
+  flawOf(values: Values): ProtocolFlaw | undefined;
   /** The source of rules that only name a section. */
   readonly paper?: string;
   /** Other remedies, the most important first. */
@@ -45,7 +45,7 @@ export function preventionByRules({ flawOf, paper = '', remedies = [], ...rest }
   };
 }
 
-function ruleKept({ title, rule, source, section }: Flaw, paper: string): Remedy {
+function ruleKept({ title, rule, source, section }: ProtocolFlaw, paper: string): Remedy {
   return {
     changes: { flaw: 0 },
     label: 'with the rule kept',

@@ -9,16 +9,16 @@ export type Points = SeriesView['points'];
 const MAX_POINTS = 200;
 
 /** A line of a chart, without its points. Unless it names a chart, it gets one of its own. */
-export type Line = Omit<SeriesView, 'points' | 'chart' | 'limit'> & Partial<Pick<SeriesView, 'chart' | 'limit'>>;
+export type SeriesLine = Omit<SeriesView, 'points' | 'chart' | 'limit'> & Partial<Pick<SeriesView, 'chart' | 'limit'>>;
 
-export function series(line: Line, points: Points): SeriesView {
+export function series(line: SeriesLine, points: Points): SeriesView {
   return { chart: '', limit: null, ...line, points: downsample(points) };
 }
 
 /** A line with one point per moment, such as the completed seconds of a run. */
 export function seriesOver<Moment extends { readonly at: Micros }>(
   moments: readonly Moment[],
-  line: Line,
+  line: SeriesLine,
   valueOf: (moment: Moment) => number,
 ): SeriesView {
   return series(

@@ -34,7 +34,7 @@ export function sayWhenTimerFires(node: Node<unknown>, timer: string, say: (time
 }
 
 /** The open command of a client that sends one at a time and asks one server after another until it gets an answer. */
-export interface Question {
+export interface OpenCommand {
   readonly command: string;
   readonly server: NodeId;
   /** Commands that are queued behind it. */
@@ -42,7 +42,7 @@ export interface Question {
 }
 
 /** The state of the server that a client asks, as far as it affects the answer. */
-export interface Asked {
+export interface AskedServer {
   readonly leads: boolean;
   /** Whether it answers this command without asking the others. */
   readonly answersAlone: boolean;
@@ -55,8 +55,8 @@ export interface Asked {
 
 export function whyUnanswered(
   client: Node<unknown>,
-  { command, server, waiting }: Question,
-  asked: Asked | undefined,
+  { command, server, waiting }: OpenCommand,
+  asked: AskedServer | undefined,
   around: Around,
 ): string {
   const waits = `${client.label} is waiting for ${describeAwaited(client.id, [server], around)} to answer “${command}”.`;
@@ -72,7 +72,7 @@ export function whyUnanswered(
 function whyNoAnswer(
   { id }: Node<unknown>,
   server: NodeId,
-  asked: Asked | undefined,
+  asked: AskedServer | undefined,
   { simulator, nameOf }: Around,
 ): string {
   const { conditionOf, isCut } = nodeConditions(simulator);

@@ -9,7 +9,7 @@ import {
   canReachQuorum,
   largestReach,
   findSmallestRepairs,
-  type Condition,
+  type NodeCondition,
   type Ensemble,
   type Repair,
 } from './quorum-reach.ts';
@@ -79,7 +79,11 @@ export function majorityOf(groups: readonly (readonly NodeId[])[], nameOf: NameO
 }
 
 /** The nodes that are missing, and why: `n2 and n3 have crashed.` */
-export function outOfIt(nodes: readonly NodeId[], conditionOf: (node: NodeId) => Condition, nameOf: NameOf): string[] {
+export function outOfIt(
+  nodes: readonly NodeId[],
+  conditionOf: (node: NodeId) => NodeCondition,
+  nameOf: NameOf,
+): string[] {
   const outOfService = (isOne: boolean) =>
     `out of service, because ${isOne ? 'its promises' : 'their promises'} can't be read from ${isOne ? 'its disk' : 'their disks'}`;
   return (['crashed', 'paused', 'lost'] as const).flatMap((condition) => {

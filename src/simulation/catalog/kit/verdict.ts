@@ -6,8 +6,8 @@ import type { RungView, VerdictView } from '../../../shared/contract/simulation/
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { checkLadder, type Rung } from '../../../engine/check/consistency/ladder.ts';
 import type { RegisterHistory } from '../../../engine/check/consistency/register-history.ts';
-import type { Consistency, Orders, Reason } from '../../../engine/check/consistency/verdict.ts';
-import type { Budget } from '../../../engine/check/linearizability/check.ts';
+import type { Consistency, Orders, ViolationReason } from '../../../engine/check/consistency/verdict.ts';
+import type { LinearizabilityBudget } from '../../../engine/check/linearizability/check.ts';
 import { inWords } from './format.ts';
 
 const NAMES: Readonly<Record<Rung, readonly [name: string, meaning: string]>> = {
@@ -28,7 +28,7 @@ const NAMES: Readonly<Record<Rung, readonly [name: string, meaning: string]>> = 
 };
 
 /** The budget for each model. A check that exceeds it leaves the model undecided. */
-const BUDGET: Budget = { moves: 300_000, bytes: 50_000_000 };
+const BUDGET: LinearizabilityBudget = { moves: 300_000, bytes: 50_000_000 };
 /** Longer orders are only listed as numbers, not described in words. */
 const MAX_TOLD = 12;
 
@@ -132,7 +132,7 @@ class Words {
     this.clientOf = clientOf;
   }
 
-  conflict({ operations, edges, pattern }: Reason): string {
+  conflict({ operations, edges, pattern }: ViolationReason): string {
     const [edge] = edges;
     if (pattern === 'ThinAirRead' || (pattern === 'stale-read' && !edge))
       return `${this.operation(operations[0]!)}, which no client had written`;

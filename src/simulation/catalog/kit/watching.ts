@@ -1,5 +1,5 @@
 /** Sets up the checks of a run: safety always, and progress after random faults. */
-import { Progress, type Goal } from '../../../engine/check/liveness.ts';
+import { LivenessMonitor, type LivenessGoal } from '../../../engine/check/liveness.ts';
 import { Monitors, type Monitor, type Property } from '../../../engine/check/monitor.ts';
 import { endOfFaults } from '../../../engine/sim/chaos.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
@@ -13,7 +13,7 @@ interface Watch<Message> {
   monitor(values: Values, system: System<Message>): Monitor<Message>;
   readonly progress?: {
     readonly property: Property;
-    readonly goal: Goal<Message> | ((system: System<Message>) => Goal<Message>);
+    readonly goal: LivenessGoal<Message> | ((system: System<Message>) => LivenessGoal<Message>);
     /** The nodes that suffer faults. */
     nodesOf(values: Values): readonly NodeId[];
     /** The time limit for progress after the faults; undefined if progress can't be expected. */
@@ -48,7 +48,7 @@ export function watchedFor<Message>({ properties, monitor, progress }: Watch<Mes
       const deadline = expected(values);
       if (!progress || !deadline) return monitor(values, system);
       const goal = typeof progress.goal === 'function' ? progress.goal(system) : progress.goal;
-      return new Monitors([monitor(values, system), new Progress(goal, deadline)]);
+      return new Monitors([monitor(values, system), new LivenessMonitor(goal, deadline)]);
     },
     shrinking: {
       goals: progress ? [progress.property.id] : [],

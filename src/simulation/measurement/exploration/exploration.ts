@@ -10,7 +10,7 @@ import type { ParameterDefinition, Values } from '../../catalog/kit/definition.t
 import type { Quantities } from '../published/reproduction.ts';
 
 /** The result of one trial. */
-export interface Trial {
+export interface ExplorationTrial {
   /** How long the trial took, or how long it was given if it never finished. */
   readonly time: Micros;
   /** The number of attempts; 1 if the first succeeded. */
@@ -87,7 +87,7 @@ export interface Exploration {
   /** Describes the setting in a phrase, without the sample. */
   describe(values: Values): string;
   /** @returns a function that runs the trial with a given seed */
-  trials(values: Values): (seed: number) => Trial;
+  trials(values: Values): (seed: number) => ExplorationTrial;
   /** Shares of trials for which there are published figures, under the names of the table rows; none by default. */
   shares?(times: readonly Micros[]): Quantities;
   /** Computes the result by formula, or says why there is no formula for these values. */

@@ -8,23 +8,24 @@ import {
   formatQuantity,
   formatTolerance,
   isWithin,
-  type Claim,
+  type PublishedClaim,
 } from '../published/claim.ts';
 import { shareOf, type Margin } from '../published/distribution.ts';
-import type { Row, Table } from '../published/table.ts';
+import type { PublishedRow, PublishedTable } from '../published/table.ts';
 import { tables } from '../published/tables/all.ts';
 import type { Measurement } from './measurement.ts';
 
 /** The rows of published tables that this reproduction measures and for which this measurement has a value. */
-export function publishedOf(reproduction: string | undefined, { quantities }: Measurement): readonly Table[] {
-  const isMeasured = (row: Row): boolean => row.reproduction === reproduction && quantities[row.quantity] !== undefined;
+export function publishedOf(reproduction: string | undefined, { quantities }: Measurement): readonly PublishedTable[] {
+  const isMeasured = (row: PublishedRow): boolean =>
+    row.reproduction === reproduction && quantities[row.quantity] !== undefined;
   return tables
     .map((table) => ({ ...table, rows: table.rows.filter(isMeasured) }))
     .filter(({ rows }) => rows.length > 0);
 }
 
 export function viewPublished(
-  { title, source, place, year, setting, remark, rows }: Table,
+  { title, source, place, year, setting, remark, rows }: PublishedTable,
   measurement: Measurement,
 ): CheckedTable {
   return {
@@ -37,7 +38,7 @@ export function viewPublished(
 }
 
 function viewRow(
-  { what, claim, unit, quantity }: Row,
+  { what, claim, unit, quantity }: PublishedRow,
   { quantities, margins }: Measurement,
 ): CheckedTable['rows'][number] {
   const measured = quantities[quantity] ?? NaN;
@@ -56,7 +57,7 @@ function viewRow(
   };
 }
 
-export function formatMargin([low, high]: Margin, unit: Row['unit']): string {
+export function formatMargin([low, high]: Margin, unit: PublishedRow['unit']): string {
   if (low === null) return high === null ? 'anything' : `up to ${formatQuantity(high, unit)}`;
   return high === null
     ? `${formatQuantity(low, unit)} or more`
@@ -64,7 +65,7 @@ export function formatMargin([low, high]: Margin, unit: Row['unit']): string {
 }
 
 /** Whether the margin overlaps the claim's tolerance. */
-function reaches(margin: Margin, claim: Claim): boolean {
+function reaches(margin: Margin, claim: PublishedClaim): boolean {
   const [low, high] = [margin[0] ?? -Infinity, margin[1] ?? Infinity];
   if (isWithin(claim, low) || isWithin(claim, high)) return true;
   const inside = 'value' in claim ? claim.value : claim.kind === 'range' ? claim.minimum : undefined;
@@ -72,7 +73,7 @@ function reaches(margin: Margin, claim: Claim): boolean {
 }
 
 /** Percentiles that were published as single numbers, for the chart. */
-export function pointsOf(published: readonly Table[]): MeasurementView['points'] {
+export function pointsOf(published: readonly PublishedTable[]): MeasurementView['points'] {
   return published.flatMap(({ rows }) =>
     rows.flatMap(({ what, claim, unit, quantity }) => {
       const share = shareOf(quantity);

@@ -7,7 +7,7 @@ import type { Values } from '../../catalog/kit/definition.ts';
 import { resolveValues } from '../../catalog/parameters.ts';
 import type { Quantities } from '../published/reproduction.ts';
 import { distribution, marginOfShare, margins, rises, summary } from '../published/distribution.ts';
-import { presetOf, type Exploration, type Trial } from './exploration.ts';
+import { presetOf, type Exploration, type ExplorationTrial } from './exploration.ts';
 import { CURVE_PARTS, type Measurement, type TrialOf } from './measurement.ts';
 
 /** Trials per slice. A long one can take several milliseconds by itself. */
@@ -62,9 +62,9 @@ class Series {
   /** The indexes of the trials that never finished. */
   readonly givenUp = new Set<number>();
   readonly firstSeed: number;
-  private readonly trial: (seed: number) => Trial;
+  private readonly trial: (seed: number) => ExplorationTrial;
 
-  constructor(trial: (seed: number) => Trial, firstSeed: number, count: number) {
+  constructor(trial: (seed: number) => ExplorationTrial, firstSeed: number, count: number) {
     this.trial = trial;
     this.firstSeed = firstSeed;
     this.count = count;

@@ -2,11 +2,11 @@
 import type { CheckedAgainst, CheckedTable } from '../../../shared/contract/simulation/simulation.ts';
 import { BASES, basisOf } from './basis.ts';
 import { formatClaim, formatDeviation, formatQuantity, formatTolerance } from './claim.ts';
-import { describeSample, type ResultRow, type Results, type ResultTable } from './results.ts';
+import { describeSample, type ResultRow, type PublishedResults, type ResultTable } from './results.ts';
 import { storedResults } from './stored.ts';
 
 /** The published figures that a simulation was compared with; null if there are none. */
-export function checkedAgainst(model: string, results: Results = storedResults()): CheckedAgainst | null {
+export function checkedAgainst(model: string, results: PublishedResults = storedResults()): CheckedAgainst | null {
   const tables = results.tables.filter((table) => table.model === model);
   return tables.length === 0
     ? null
@@ -19,7 +19,7 @@ export function checkedAgainst(model: string, results: Results = storedResults()
       };
 }
 
-function viewTable(table: ResultTable, { reproductions }: Results): CheckedTable {
+function viewTable(table: ResultTable, { reproductions }: PublishedResults): CheckedTable {
   const { title, source, place, year, setting, remark, rows } = table;
   const sampleOf = (row: ResultRow): string => {
     const result = reproductions.find(({ id }) => id === row.reproduction);

@@ -2,15 +2,24 @@
 import * as v from 'valibot';
 
 /** The kind of quantity, which determines its format. Shares and probabilities are between 0 and 1. */
-export const Unit = v.picklist(['ms', 'calls', 'service times', 'qps', 'share', 'probability', 'yes or no', 'number']);
-export type Unit = v.InferOutput<typeof Unit>;
+export const ClaimUnit = v.picklist([
+  'ms',
+  'calls',
+  'service times',
+  'qps',
+  'share',
+  'probability',
+  'yes or no',
+  'number',
+]);
+export type ClaimUnit = v.InferOutput<typeof ClaimUnit>;
 
 const stated = {
   /** Whether the source, or an earlier reproduction, gives the tolerance; otherwise it is ours. */
   stated: v.boolean(),
 };
 
-export const Claim = v.variant('kind', [
+export const PublishedClaim = v.variant('kind', [
   /** The measurement may be off by at most this share of the value. */
   v.object({ kind: v.literal('relative'), value: v.number(), tolerance: v.number(), ...stated }),
   v.object({ kind: v.literal('absolute'), value: v.number(), tolerance: v.number(), ...stated }),
@@ -22,9 +31,9 @@ export const Claim = v.variant('kind', [
   v.object({ kind: v.literal('above'), bound: v.number(), ...stated }),
   v.object({ kind: v.literal('below'), bound: v.number(), ...stated }),
 ]);
-export type Claim = v.InferOutput<typeof Claim>;
+export type PublishedClaim = v.InferOutput<typeof PublishedClaim>;
 
-export function isWithin(claim: Claim, measured: number): boolean {
+export function isWithin(claim: PublishedClaim, measured: number): boolean {
   switch (claim.kind) {
     case 'relative':
       return Math.abs(measured - claim.value) <= claim.tolerance * Math.abs(claim.value);
@@ -46,7 +55,7 @@ export function isWithin(claim: Claim, measured: number): boolean {
 }
 
 /** The published figure as text. */
-export function formatClaim(claim: Claim, unit: Unit): string {
+export function formatClaim(claim: PublishedClaim, unit: ClaimUnit): string {
   switch (claim.kind) {
     case 'range':
       return `${formatQuantity(claim.minimum, unit)} to ${formatQuantity(claim.maximum, unit)}`;
@@ -60,12 +69,12 @@ export function formatClaim(claim: Claim, unit: Unit): string {
 }
 
 /** The tolerance in words, and whether it is ours. */
-export function formatTolerance(claim: Claim, unit: Unit): string {
+export function formatTolerance(claim: PublishedClaim, unit: ClaimUnit): string {
   const demand = demandOf(claim, unit);
   return claim.stated ? demand : `${demand} (ours)`;
 }
 
-function demandOf(claim: Claim, unit: Unit): string {
+function demandOf(claim: PublishedClaim, unit: ClaimUnit): string {
   switch (claim.kind) {
     case 'relative':
       return `±${percent(claim.tolerance)}`;
@@ -81,7 +90,7 @@ function demandOf(claim: Claim, unit: Unit): string {
 }
 
 /** The relative deviation from the published value; empty if that isn't a single number. */
-export function formatDeviation(claim: Claim, measured: number, unit: Unit): string {
+export function formatDeviation(claim: PublishedClaim, measured: number, unit: ClaimUnit): string {
   if (!('value' in claim) || claim.value === 0 || unit === 'yes or no') return '';
   const deviation = measured / claim.value - 1;
   const size = percent(Math.abs(deviation));
@@ -89,7 +98,7 @@ export function formatDeviation(claim: Claim, measured: number, unit: Unit): str
   return `${deviation < 0 ? '−' : '+'}${size}`;
 }
 
-export function formatQuantity(value: number, unit: Unit): string {
+export function formatQuantity(value: number, unit: ClaimUnit): string {
   switch (unit) {
     case 'share':
       return percent(value);

@@ -6,7 +6,7 @@ import {
   describeSample,
   type ReproductionResult,
   type ResultRow,
-  type Results,
+  type PublishedResults,
   type ResultTable,
 } from './results.ts';
 
@@ -31,7 +31,7 @@ const SECTIONS: Readonly<Record<string, string>> = {
 /** The percentiles that the page shows. The data has all of them. */
 const SHOWN_PERCENTILES = [0, 10, 25, 50, 75, 90, 99, 100];
 
-export function formatReport(results: Results): string {
+export function formatReport(results: PublishedResults): string {
   const { tables, reproductions } = results;
   const { simulations, figures, close } = countEmergent(tables);
   const misses = countMisses(tables);

@@ -3,15 +3,15 @@ import * as v from 'valibot';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { isWithin } from './claim.ts';
 import type { Reproduction, Measurement, Quantities } from './reproduction.ts';
-import { Row, Table } from './table.ts';
+import { PublishedRow, PublishedTable } from './table.ts';
 
 export const RESULTS_VERSION = 1;
 
-const ResultRow = v.object({ ...Row.entries, measured: v.number(), within: v.boolean() });
+const ResultRow = v.object({ ...PublishedRow.entries, measured: v.number(), within: v.boolean() });
 export type ResultRow = v.InferOutput<typeof ResultRow>;
 
 const ResultTable = v.object({
-  ...Table.entries,
+  ...PublishedTable.entries,
   /** The day of the measurement, such as `2026-01-31`. */
   date: v.pipe(v.string(), v.isoDate()),
   rows: v.array(ResultRow),
@@ -35,14 +35,14 @@ const ReproductionResult = v.object({
 });
 export type ReproductionResult = v.InferOutput<typeof ReproductionResult>;
 
-export const Results = v.object({
+export const PublishedResults = v.object({
   version: v.literal(RESULTS_VERSION),
   /** The version of the extension whose engine was measured. */
   extension: v.string(),
   tables: v.array(ResultTable),
   reproductions: v.array(ReproductionResult),
 });
-export type Results = v.InferOutput<typeof Results>;
+export type PublishedResults = v.InferOutput<typeof PublishedResults>;
 
 /**
  * A reproduction's measurement in the form in which it is stored.
@@ -72,7 +72,7 @@ export function resultOf(
  * @throws RangeError that names a row and its quantity if the quantity wasn't measured
  */
 export function compare(
-  tables: readonly Table[],
+  tables: readonly PublishedTable[],
   reproductions: readonly ReproductionResult[],
   date: string,
 ): ResultTable[] {
@@ -94,7 +94,7 @@ export function countMisses(tables: readonly ResultTable[]): number {
   return tables.reduce((sum, { rows }) => sum + rows.filter(({ within }) => !within).length, 0);
 }
 
-export function countRows(tables: readonly Pick<Table, 'rows'>[]): number {
+export function countRows(tables: readonly Pick<PublishedTable, 'rows'>[]): number {
   return tables.reduce((sum, { rows }) => sum + rows.length, 0);
 }
 

@@ -1,14 +1,14 @@
 /** Loads the results that ship with the extension. */
 import * as v from 'valibot';
 import data from './results.json' with { type: 'json' };
-import { Results } from './results.ts';
+import { PublishedResults } from './results.ts';
 
-let parsed: Results | undefined;
+let parsed: PublishedResults | undefined;
 
 /**
  * The measured results that ship with the product.
  * @throws v.ValiError if the file doesn't match this version's format
  */
-export function storedResults(): Results {
-  return (parsed ??= v.parse(Results, data));
+export function storedResults(): PublishedResults {
+  return (parsed ??= v.parse(PublishedResults, data));
 }

@@ -1,20 +1,20 @@
 /** Published figures as data: the source's value for each quantity, and the reproduction that measures it. */
 import * as v from 'valibot';
-import { Claim, Unit } from './claim.ts';
+import { PublishedClaim, ClaimUnit } from './claim.ts';
 
-export const Row = v.object({
+export const PublishedRow = v.object({
   /** The row's id, which is unique among all rows. */
   id: v.string(),
   what: v.string(),
-  unit: Unit,
-  claim: Claim,
+  unit: ClaimUnit,
+  claim: PublishedClaim,
   /** The reproduction that measures the quantity, and its name there. */
   reproduction: v.string(),
   quantity: v.string(),
 });
-export type Row = v.InferOutput<typeof Row>;
+export type PublishedRow = v.InferOutput<typeof PublishedRow>;
 
-export const Table = v.object({
+export const PublishedTable = v.object({
   /** The number of the section in the report, such as `1.2`. A section has the tables of one model. */
   section: v.string(),
   /** The type of its simulation, or the name of a model without a panel. */
@@ -28,6 +28,6 @@ export const Table = v.object({
   setting: v.string(),
   /** A note for readers about the comparison; empty if there is none. */
   remark: v.string(),
-  rows: v.array(Row),
+  rows: v.array(PublishedRow),
 });
-export type Table = v.InferOutput<typeof Table>;
+export type PublishedTable = v.InferOutput<typeof PublishedTable>;

@@ -21,7 +21,7 @@ import {
   sourceOf,
   listTouchableMessages,
   type Intervention,
-  type Position,
+  type LevelPosition,
 } from './interventions.ts';
 
 /** The choices that let time pass. Those of interventions follow them. */
@@ -156,7 +156,7 @@ export class Game {
     return true;
   }
 
-  private get position(): Position {
+  private get position(): LevelPosition {
     const { run, time } = this.played;
     return { simulator: run.at(run.steps), time, end: this.end, isIgnored: this.isIgnored, typeOf: this.typeOf };
   }

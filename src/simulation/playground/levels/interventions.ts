@@ -1,5 +1,5 @@
 /** What a level lets the player do to a run right now: its named moves, and the faults that it allows. */
-import type { Allowance, FaultKind, Move, Puzzle } from '../../../engine/scene/scene.ts';
+import type { Allowance, FaultKind, SceneMove, Puzzle } from '../../../engine/scene/scene.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { objectionToNew } from '../../../engine/sim/objections.ts';
 import type { Action } from '../../../engine/sim/schedule.ts';
@@ -8,7 +8,7 @@ import type { Micros } from '../../../engine/sim/time.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 
 export type Intervention =
-  | { readonly kind: 'move'; readonly move: Move }
+  | { readonly kind: 'move'; readonly move: SceneMove }
   | MessageFault
   | { readonly kind: 'crash' | 'restart'; readonly node: NodeId; readonly allowance: Allowance }
   | { readonly kind: 'timeout'; readonly node: NodeId; readonly timer: string; readonly allowance: Allowance };
@@ -20,7 +20,7 @@ export type MessageFault = { readonly envelope: Envelope; readonly type: string 
 );
 
 /** A run between two turns. */
-export interface Position {
+export interface LevelPosition {
   readonly simulator: Simulator<unknown>;
   readonly time: Micros;
   /** The end of the run. A message that arrives after it counts as held. */
@@ -30,7 +30,7 @@ export interface Position {
 }
 
 /** Lists the faults that are possible in a position, each under the first allowance that covers it. */
-export function listPossibleFaults(position: Position, allowances: readonly Allowance[]): readonly Intervention[] {
+export function listPossibleFaults(position: LevelPosition, allowances: readonly Allowance[]): readonly Intervention[] {
   const { simulator, time, end } = position;
   const allowed = (kind: FaultKind, name: string | null, ...nodes: NodeId[]): readonly Allowance[] =>
     allowances.filter((allowance) => covers(allowance, kind, name, nodes)).slice(0, 1);
@@ -66,7 +66,7 @@ export function listTouchableMessages({
   time,
   isIgnored,
   typeOf,
-}: Position): Pick<MessageFault, 'envelope' | 'type'>[] {
+}: LevelPosition): Pick<MessageFault, 'envelope' | 'type'>[] {
   return simulator
     .messagesInFlight()
     .filter((envelope) => envelope.arrivesAt > time && !isIgnored(envelope))
@@ -82,7 +82,7 @@ function covers({ kinds, names, nodes }: Allowance, kind: FaultKind, name: strin
 }
 
 /** Returns the engine's actions for an intervention. A named move has none, because it has statements instead. */
-export function actionsOf(intervention: Intervention, { simulator, end }: Position): readonly Action[] {
+export function actionsOf(intervention: Intervention, { simulator, end }: LevelPosition): readonly Action[] {
   switch (intervention.kind) {
     case 'move':
       return [];

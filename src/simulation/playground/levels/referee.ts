@@ -3,7 +3,7 @@ import type { Scene } from '../../../engine/scene/scene.ts';
 import type { Ruling } from '../../../shared/contract/simulation/playground.ts';
 import type { Setup } from '../played-run.ts';
 import { FIRST_INTERVENTION, Game, STEP } from './game.ts';
-import { searchFrom, type Budget, type Outcome } from './search.ts';
+import { searchFrom, type StepBudget, type LevelSearchOutcome } from './search.ts';
 import { labelOfChoice } from './words.ts';
 
 /**
@@ -15,7 +15,7 @@ export const STEPS_PER_RULING = 100_000;
 export class Referee {
   private readonly scene: Scene;
   private readonly setup: Setup;
-  private readonly known = new Map<string, Outcome>();
+  private readonly known = new Map<string, LevelSearchOutcome>();
 
   constructor(scene: Scene, setup: Setup) {
     this.scene = scene;
@@ -36,7 +36,7 @@ export class Referee {
     return { kind: 'lost', mistake: null };
   }
 
-  private *outcomeOf(choices: readonly number[], budget: Budget): Generator<void, Outcome> {
+  private *outcomeOf(choices: readonly number[], budget: StepBudget): Generator<void, LevelSearchOutcome> {
     const outcome = this.implied(choices) ?? (yield* searchFrom(this.scene, this.setup, choices, budget));
     if (outcome.kind !== 'unknown') this.known.set(String(choices), outcome);
     return outcome;
@@ -46,7 +46,7 @@ export class Referee {
    * Derives an outcome from earlier rulings. What follows a lost position is lost, and the best way from a position is
    * also the best from further along it.
    */
-  private implied(choices: readonly number[]): Outcome | undefined {
+  private implied(choices: readonly number[]): LevelSearchOutcome | undefined {
     for (let length = choices.length; length >= 0; length--) {
       const earlier = this.known.get(String(choices.slice(0, length)));
       if (earlier?.kind === 'lost') return earlier;

@@ -7,7 +7,7 @@ import type { Setup } from '../played-run.ts';
 import { FIRST_INTERVENTION, Game, STEP } from './game.ts';
 import { isPassive, sourceOf } from './interventions.ts';
 
-export type Outcome =
+export type LevelSearchOutcome =
   /** The choices from the level's start, up to the last intervention. Playing on then wins. */
   | { readonly kind: 'won'; readonly choices: readonly number[]; readonly cost: number }
   /** Every way to go on was tried. */
@@ -15,7 +15,7 @@ export type Outcome =
   | { readonly kind: 'unknown' };
 
 /** The steps of the simulator that searches may still take. Unlike a time limit, it gives the same result everywhere. */
-export interface Budget {
+export interface StepBudget {
   steps: number;
 }
 
@@ -27,8 +27,8 @@ export function* searchFrom(
   scene: Scene,
   setup: Setup,
   choices: readonly number[],
-  budget: Budget,
-): Generator<void, Outcome> {
+  budget: StepBudget,
+): Generator<void, LevelSearchOutcome> {
   let open = [choices];
   while (open.length > 0) {
     const costlier: (readonly number[])[] = [];

@@ -9,14 +9,14 @@ import { readAmount } from '../quantities.ts';
 import { namesOf, findTimer } from '../setting.ts';
 import { compileSet } from './expressions.ts';
 import { compileGroups } from './partitions.ts';
-import { compileCount, compileDuration, lookUpShownWord, type Place } from './place.ts';
+import { compileCount, compileDuration, lookUpShownWord, type CompileContext } from './place.ts';
 import { compileQuality } from './quality.ts';
 import { commandTargets } from './command-targets.ts';
 
 /** Events count from 0; -1 stands for the time before the first one. */
 export const BEFORE_ALL = -1;
 
-export function compileAction(action: ast.Action, place: Place): SceneAction {
+export function compileAction(action: ast.Action, place: CompileContext): SceneAction {
   const { problems } = place;
   const set = (nodes: ast.NodeSet): NodeSet => compileSet(nodes, place);
   switch (action.$type) {
@@ -66,7 +66,7 @@ export function compileAction(action: ast.Action, place: Place): SceneAction {
   }
 }
 
-function compileMessages(action: ast.MessageAction | ast.Delay, place: Place): MessagePattern {
+function compileMessages(action: ast.MessageAction | ast.Delay, place: CompileContext): MessagePattern {
   const type =
     action.type === undefined
       ? undefined
@@ -80,7 +80,7 @@ function compileMessages(action: ast.MessageAction | ast.Delay, place: Place): M
   };
 }
 
-function compileTimer(action: ast.Fire, { setting: { vocabulary }, problems }: Place): string {
+function compileTimer(action: ast.Fire, { setting: { vocabulary }, problems }: CompileContext): string {
   const word = problems.word(action, 'timer', action.timer);
   if (vocabulary.isOpen) return word;
   const timer = findTimer(word, vocabulary);
@@ -98,7 +98,7 @@ function compileTimer(action: ast.Fire, { setting: { vocabulary }, problems }: P
  * Compiles a command. The node that gets the command may only be known during the run, so the command must be valid for
  * at least one possible node.
  */
-function compileCommand(action: ast.Command, nodes: NodeSet, { setting, names, problems }: Place): string {
+function compileCommand(action: ast.Command, nodes: NodeSet, { setting, names, problems }: CompileContext): string {
   const { definition, system } = setting;
   const command = problems.text(action, 'command', action.command);
   const takers = system.nodes.flatMap((_, id) => (definition.commandForm(id, system, []) ? [id] : []));

@@ -3,9 +3,9 @@ import type { Claim } from '../../../engine/scene/scene.ts';
 import type * as ast from '../language/generated/ast.ts';
 import { writeClaim } from '../print/claims.ts';
 import { compileCondition } from './conditions.ts';
-import { compileDuration, lookUpWord, type Place } from './place.ts';
+import { compileDuration, lookUpWord, type CompileContext } from './place.ts';
 
-export function compileClaim(claim: ast.Claim, place: Place): Claim {
+export function compileClaim(claim: ast.Claim, place: CompileContext): Claim {
   const { problems, setting } = place;
   const before = problems.list.length;
   const compiled = compileMeaning(claim, place);
@@ -14,7 +14,7 @@ export function compileClaim(claim: ast.Claim, place: Place): Claim {
   return { text: problems.list.length > before ? '' : writeClaim(compiled, setting), claim: compiled };
 }
 
-function compileMeaning(claim: ast.Claim, place: Place): Claim['claim'] {
+function compileMeaning(claim: ast.Claim, place: CompileContext): Claim['claim'] {
   if (claim.$type === 'Violation') {
     const { problems, setting } = place;
     const properties = setting.properties.map((property) => ({ name: property.id }));

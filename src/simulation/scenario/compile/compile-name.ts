@@ -3,13 +3,13 @@ import type { Named } from '../language/generated/ast.ts';
 import { findRole, namesOf } from '../setting.ts';
 import { shownGroups } from '../shown-groups.ts';
 import { isQuoted, writeName, writeRole } from '../spelling.ts';
-import type { Place } from './place.ts';
+import type { CompileContext } from './place.ts';
 
 /**
  * Compiles the name of a node, group or role. The scenario's own names take precedence over the groups that the
  * simulation shows.
  */
-export function compileName(set: Named, { setting, names, problems, links }: Place): NodeSet {
+export function compileName(set: Named, { setting, names, problems, links }: CompileContext): NodeSet {
   const name = problems.word(set, 'name', set.name);
   const role = isQuoted(set.name) ? undefined : findRole(name, setting.vocabulary);
   if (role !== undefined) return { kind: 'role', role };

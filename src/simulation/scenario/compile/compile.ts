@@ -6,7 +6,7 @@ import { formatCount } from '../../catalog/kit/format.ts';
 import * as ast from '../language/generated/ast.ts';
 import { parse, type Parsed } from '../language/parser.ts';
 import { MAX_NAMES_IN_GROUP, objectionToSeeds } from '../limits.ts';
-import type { Origin } from '../origin.ts';
+import type { ScenarioOrigin } from '../origin.ts';
 import { ScenarioError, type Problem } from '../problem.ts';
 import { isQuoted } from '../spelling.ts';
 import { SEED, type Setting } from '../setting.ts';
@@ -15,7 +15,7 @@ import { checkOrder, compileEntry, type Groups } from './exact.ts';
 import { compileSet, NOBODY } from './expressions.ts';
 import { compileFaults } from './faults.ts';
 import { compileFigure } from './figure.ts';
-import { compileCount, compileDuration, giveName, Names, type NamesInText, type Place } from './place.ts';
+import { compileCount, compileDuration, giveName, Names, type NamesInText, type CompileContext } from './place.ts';
 import { onlyOne, Problems } from './problems.ts';
 import { withClient } from './service.ts';
 import { checkShownAnswers } from './shown-answer.ts';
@@ -28,7 +28,7 @@ export type Compiled =
   | { readonly scene: Scene; readonly problems: readonly [] }
   | { readonly scene: null; readonly problems: readonly Problem[] };
 
-export function compile(text: string, origin: Origin = {}): Compiled {
+export function compile(text: string, origin: ScenarioOrigin = {}): Compiled {
   const { scene, problems } = analyse(parse(text), origin);
   return scene ? { scene, problems: [] } : { scene: null, problems };
 }
@@ -45,7 +45,7 @@ export interface Analysis {
   readonly links: ReadonlyMap<AstNode, AstNode>;
 }
 
-export function analyse(parsed: Parsed, origin: Origin = {}): Analysis {
+export function analyse(parsed: Parsed, origin: ScenarioOrigin = {}): Analysis {
   const problems = new Problems(parsed.lost.map(({ startOffset }) => startOffset));
   const links = new Map<AstNode, AstNode>();
   const meant = compileScenario(parsed, problems, links, origin);
@@ -57,7 +57,7 @@ export function analyse(parsed: Parsed, origin: Origin = {}): Analysis {
  * Compiles the text of a scenario to a scene.
  * @throws ScenarioError with all problems and their places
  */
-export function compileOrThrow(text: string, origin: Origin = {}): Scene {
+export function compileOrThrow(text: string, origin: ScenarioOrigin = {}): Scene {
   const { scene, problems } = compile(text, origin);
   if (!scene) throw new ScenarioError(text, problems);
   return scene;
@@ -70,7 +70,7 @@ function compileScenario(
   { scenario, problems: unread, lost }: Parsed,
   problems: Problems,
   links: Map<AstNode, AstNode>,
-  origin: Origin,
+  origin: ScenarioOrigin,
 ): { readonly scene: Scene; readonly setting: Setting } | undefined {
   const { parts } = scenario;
   const title = scenario.title === undefined ? '' : problems.text(scenario, 'title', scenario.title);
@@ -114,7 +114,7 @@ function compileWith(
     setting.nodes.map(({ name }) => [name, undefined]),
     { lines: linesOfNames(scenario), uncertain },
   );
-  const place: Place = { setting, problems, names, links };
+  const place: CompileContext = { setting, problems, names, links };
   const goal = onlyOne(parts.filter(ast.isGoal), '"goal"', problems);
   const sizes = new Map<AstNode | undefined, number>();
   const groups = parts.filter(ast.isGroup).map((group) => compileGroup(group, place, sizes));
@@ -190,7 +190,7 @@ function checkPoints(scene: Scene, sweep: ast.Sweep, meant: CompiledSystem, whol
  * Compiles a group, which may refer to the groups above it.
  * @param sizes how many names each of those has once it is written out; receives this one's
  */
-function compileGroup(group: ast.Group, place: Place, sizes: Map<AstNode | undefined, number>): Naming {
+function compileGroup(group: ast.Group, place: CompileContext, sizes: Map<AstNode | undefined, number>): Naming {
   const nodes = compileSet(group.nodes, place);
   const isTaken = place.names.has(place.problems.word(group, 'name', group.name));
   const name = giveName(group, group.name, place);
@@ -211,7 +211,7 @@ function compileGroup(group: ast.Group, place: Place, sizes: Map<AstNode | undef
   return { name, nodes: NOBODY };
 }
 
-function compileSeeds(seeds: ast.Seeds, sweeps: readonly Sweep[], place: Place): Scene['seeds'] {
+function compileSeeds(seeds: ast.Seeds, sweeps: readonly Sweep[], place: CompileContext): Scene['seeds'] {
   const parameter = place.setting.definition.parameters.find(({ name }) => name === SEED);
   const bounds = parameter && parameter.unit !== 'choice' ? { least: parameter.minimum, most: parameter.maximum } : {};
   const first = compileCount(seeds, 'first', seeds.first, place, bounds);
@@ -222,7 +222,7 @@ function compileSeeds(seeds: ast.Seeds, sweeps: readonly Sweep[], place: Place):
   return { first, last };
 }
 
-function compileSchedule(schedule: ast.Schedule, groups: Groups, place: Place): Schedule {
+function compileSchedule(schedule: ast.Schedule, groups: Groups, place: CompileContext): Schedule {
   const entries = schedule.entries.flatMap((entry) =>
     compileEntry(entry, place, groups).map((action) => [entry, action] as const),
   );

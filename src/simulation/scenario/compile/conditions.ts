@@ -1,16 +1,16 @@
 /** Compiles conditions. */
-import type { Condition, Quantity } from '../../../engine/scene/scene.ts';
+import type { Condition, NodeQuantifier } from '../../../engine/scene/scene.ts';
 import type * as ast from '../language/generated/ast.ts';
 import { eventsOf } from '../setting.ts';
 import { compilePredicate, compileSet, compileTerm, compileTests, compileWhere } from './expressions.ts';
 import { compileHistory } from './history.ts';
-import { compileCount, giveName, lookUpWord, type Place } from './place.ts';
+import { compileCount, giveName, lookUpWord, type CompileContext } from './place.ts';
 import { checkComparison } from './value-types.ts';
 
 /** States in which a node has no role. */
 const AWAY: ReadonlySet<string> = new Set(['crashed', 'paused']);
 
-export function compileCondition(condition: ast.Condition, place: Place): Condition {
+export function compileCondition(condition: ast.Condition, place: CompileContext): Condition {
   const parts = (of: readonly ast.Condition[]) => of.map((part) => compileCondition(part, place));
   switch (condition.$type) {
     case 'AllCondition':
@@ -61,7 +61,7 @@ export function compileCondition(condition: ast.Condition, place: Place): Condit
   }
 }
 
-function compileQuantity(quantifier: ast.Quantifier | undefined, place: Place): Quantity {
+function compileQuantity(quantifier: ast.Quantifier | undefined, place: CompileContext): NodeQuantifier {
   switch (quantifier?.word) {
     case 'some':
       return { kind: 'at least', count: 1 };

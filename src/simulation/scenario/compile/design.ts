@@ -4,7 +4,7 @@ import { findFlowcharts } from '../../../design/drawing/reading/markdown.ts';
 import { isFlowchart } from '../../../design/drawing/reading/parser.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { inWords } from '../../catalog/kit/format.ts';
-import type { Origin } from '../origin.ts';
+import type { ScenarioOrigin } from '../origin.ts';
 
 /** Whether a path is that of a design, and not of a program. */
 export function isDesignFile(name: string): boolean {
@@ -17,7 +17,7 @@ export function isDesignFile(name: string): boolean {
  * @returns the design's Mermaid text
  * @throws UserError that says what is wrong, and where
  */
-export function resolveDesign(written: string | undefined, { design, readFile }: Origin): string {
+export function resolveDesign(written: string | undefined, { design, readFile }: ScenarioOrigin): string {
   if (written !== undefined && isFlowchart(written)) return readDesignSource(written, 'The design');
   if (design !== undefined) return readDesignSource(design, 'The design');
   if (written === undefined || !isDesignFile(written))

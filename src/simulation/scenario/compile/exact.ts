@@ -8,12 +8,12 @@ import type { ScheduledAction } from '../../../engine/sim/schedule.ts';
 import type { EventId } from '../../../engine/sim/trace.ts';
 import type * as ast from '../language/generated/ast.ts';
 import { BEFORE_ALL, compileAction } from './actions.ts';
-import { compileCount, compileDuration, type Place } from './place.ts';
+import { compileCount, compileDuration, type CompileContext } from './place.ts';
 
 export type Groups = ReadonlyMap<string, NodeSet>;
 
 /** Returns one entry for each node that the action refers to. */
-export function compileEntry(entry: ast.Entry, place: Place, groups: Groups): readonly ScheduledAction[] {
+export function compileEntry(entry: ast.Entry, place: CompileContext, groups: Groups): readonly ScheduledAction[] {
   const at = compileDuration(entry, 'time', entry.time, place);
   const after =
     entry.after === undefined ? {} : { after: compileCount(entry, 'after', entry.after, place, { least: BEFORE_ALL }) };
@@ -43,7 +43,7 @@ function sendingOf({ type, from, to, sentBy }: MessagePattern, kind: SceneAction
  * The nodes of a set, in the order in which they are written.
  * @throws UserError for nodes that only the run knows
  */
-export function listSetMembers(set: NodeSet, place: Place, groups: Groups): readonly NodeId[] {
+export function listSetMembers(set: NodeSet, place: CompileContext, groups: Groups): readonly NodeId[] {
   const { nodes } = place.setting;
   switch (set.kind) {
     case 'all':
@@ -79,7 +79,7 @@ function knownOnlyInTheRun(what: string): UserError {
 /** Reports entries that aren't in order of time. */
 export function checkOrder(
   entries: readonly (readonly [node: AstNode, action: ScheduledAction])[],
-  { problems }: Place,
+  { problems }: CompileContext,
 ): void {
   entries.forEach(([node, { at }], index) => {
     if (at < (entries[index - 1]?.[1].at ?? 0))

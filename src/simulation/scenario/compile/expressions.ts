@@ -8,7 +8,7 @@ import { eventsOf, findRole, namesOf, STATUSES } from '../setting.ts';
 import { writeField } from '../spelling.ts';
 import { compileName } from './compile-name.ts';
 import { checkHistory } from './history.ts';
-import { compileCount, compileDuration, lookUpWord, lookUpShownWord, type Place } from './place.ts';
+import { compileCount, compileDuration, lookUpWord, lookUpShownWord, type CompileContext } from './place.ts';
 import { checkComparison, takenAs, typeOf, type ValueType } from './value-types.ts';
 
 /** A term with its type. The type is undefined if the term's problem has already been reported. */
@@ -17,11 +17,11 @@ interface Typed {
   readonly type: ValueType | undefined;
 }
 
-export function compileWhere(nodes: ast.NodeSet | undefined, place: Place): NodeSet | null {
+export function compileWhere(nodes: ast.NodeSet | undefined, place: CompileContext): NodeSet | null {
   return nodes ? compileSet(nodes, place) : null;
 }
 
-export function compilePredicate(predicate: ast.Predicate, place: Place): Predicate {
+export function compilePredicate(predicate: ast.Predicate, place: CompileContext): Predicate {
   switch (predicate.$type) {
     case 'AllPredicate':
       return { kind: 'all', of: predicate.of.map((part) => compilePredicate(part, place)) };
@@ -45,11 +45,11 @@ export function compilePredicate(predicate: ast.Predicate, place: Place): Predic
 }
 
 /** Returns the fields of the system's nodes, or undefined if they are only known from runs. */
-function fieldsOf({ setting: { vocabulary } }: Place): readonly FieldWord[] | undefined {
+function fieldsOf({ setting: { vocabulary } }: CompileContext): readonly FieldWord[] | undefined {
   return vocabulary.isOpen ? undefined : vocabulary.fields;
 }
 
-function compileKind(is: ast.Is, { setting: { vocabulary }, problems }: Place): string {
+function compileKind(is: ast.Is, { setting: { vocabulary }, problems }: CompileContext): string {
   const word = problems.word(is, 'word', is.word);
   if (STATUSES.some(({ name }) => name === word)) return word;
   const role = vocabulary.isOpen ? word : findRole(word, vocabulary);
@@ -74,7 +74,7 @@ export function compileTests(
   tests: readonly ast.FieldTest[],
   fields: readonly FieldWord[] | undefined,
   whose: string,
-  place: Place,
+  place: CompileContext,
 ): readonly FieldTest[] {
   return tests.map((test) => {
     const word = place.problems.word(test, 'field', test.field);
@@ -87,7 +87,7 @@ export function compileTests(
   });
 }
 
-export function compileTerm(term: ast.Term, place: Place): Typed {
+export function compileTerm(term: ast.Term, place: CompileContext): Typed {
   const { setting } = place;
   switch (term.$type) {
     case 'Literal':
@@ -150,7 +150,7 @@ export function compileTerm(term: ast.Term, place: Place): Typed {
  * Compiles an arithmetic term. Both sides must be numbers or both durations, except that a duration can be multiplied
  * or divided by a number.
  */
-function compileArithmetic(node: ast.Arithmetic, place: Place): Typed {
+function compileArithmetic(node: ast.Arithmetic, place: CompileContext): Typed {
   const [left, right] = [compileTerm(node.left, place), compileTerm(node.right, place)];
   const term: Term = { kind: 'arithmetic', left: left.term, by: node.by, right: right.term };
   if (left.type === undefined || right.type === undefined) return { term, type: undefined };
@@ -176,7 +176,7 @@ const RESULTS: Readonly<Record<string, ValueType | undefined>> = {
   'duration / duration': 'number',
 };
 
-function compileLiteral(literal: ast.Literal, place: Place): Typed {
+function compileLiteral(literal: ast.Literal, place: CompileContext): Typed {
   const { problems } = place;
   if (literal.text !== undefined)
     return { term: { kind: 'literal', value: problems.text(literal, 'text', literal.text) }, type: 'text' };
@@ -193,7 +193,7 @@ function compileLiteral(literal: ast.Literal, place: Place): Typed {
 
 export const NOBODY: NodeSet = { kind: 'union', of: [] };
 
-export function compileSet(set: NodeSetNode, place: Place): NodeSet {
+export function compileSet(set: NodeSetNode, place: CompileContext): NodeSet {
   switch (set.$type) {
     case 'All':
       return { kind: 'all', of: plural(set.of) };

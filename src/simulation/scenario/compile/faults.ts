@@ -8,7 +8,7 @@ import * as ast from '../language/generated/ast.ts';
 import { objectionToFaults } from '../limits.ts';
 import { listSetMembers, type Groups } from './exact.ts';
 import { compileSet } from './expressions.ts';
-import { compileDuration, lookUpWord, type Place } from './place.ts';
+import { compileDuration, lookUpWord, type CompileContext } from './place.ts';
 import { onlyOne } from './problems.ts';
 
 /** Without times, faults leave the last quarter of the run for recovery. */
@@ -18,7 +18,12 @@ const SHARE_WITH_FAULTS = 3 / 4;
  * Compiles a scenario's random faults.
  * @param end the end of the scenario
  */
-export function compileFaults(faults: ast.RandomFaults, end: Micros, groups: Groups, place: Place): RandomFaults {
+export function compileFaults(
+  faults: ast.RandomFaults,
+  end: Micros,
+  groups: Groups,
+  place: CompileContext,
+): RandomFaults {
   const { problems } = place;
   const { clauses } = faults;
   const times = onlyOne(clauses.filter(ast.isFaultTimes), '"from" of its faults', problems);
@@ -47,7 +52,7 @@ function asWords<Name extends string>(names: readonly Name[]): readonly { readon
   return names.map((name) => ({ name }));
 }
 
-function struckBy(at: ast.FaultNodes, groups: Groups, place: Place): readonly NodeId[] {
+function struckBy(at: ast.FaultNodes, groups: Groups, place: CompileContext): readonly NodeId[] {
   const { problems } = place;
   const before = problems.list.length;
   const set = compileSet(at.nodes, place);

@@ -7,7 +7,7 @@ import { formatCount } from '../../catalog/kit/format.ts';
 import * as ast from '../language/generated/ast.ts';
 import { writeParameterValue } from '../print/parameters.ts';
 import { compileNamedNodes } from './named-nodes.ts';
-import { lookUpWord, type Place } from './place.ts';
+import { lookUpWord, type CompileContext } from './place.ts';
 import { onlyOne } from './problems.ts';
 import { compilePuzzle } from './puzzle.ts';
 import { compileSimulator, type SimulatorParts } from './simulator.ts';
@@ -17,9 +17,9 @@ import { findParameter, compileValue } from './system.ts';
 const MAX_CONTROLS = 3;
 const MAX_POSITIONS = 8;
 
-export type Figure = Pick<Scene, 'presentation' | 'controls' | 'comparison' | 'puzzle'> & SimulatorParts;
+export type SceneFigure = Pick<Scene, 'presentation' | 'controls' | 'comparison' | 'puzzle'> & SimulatorParts;
 
-export function compileFigure(parts: readonly ast.Part[], place: Place): Figure {
+export function compileFigure(parts: readonly ast.Part[], place: CompileContext): SceneFigure {
   const { problems } = place;
   checkCombination(parts, place);
   const presentation = compilePresentation(parts, place);
@@ -39,7 +39,7 @@ export function compileFigure(parts: readonly ast.Part[], place: Place): Figure 
   };
 }
 
-function checkCombination(parts: readonly ast.Part[], { problems, setting }: Place): void {
+function checkCombination(parts: readonly ast.Part[], { problems, setting }: CompileContext): void {
   const branchings = parts.filter(ast.isStrand).flatMap(({ statements }) => statements.filter(ast.isBranching));
   const controls = [...parts.filter(ast.isControl), ...branchings];
   for (const [index, control] of controls.entries()) {
@@ -62,7 +62,7 @@ function checkCombination(parts: readonly ast.Part[], { problems, setting }: Pla
     problems.add(playable, 'Controls and puzzles need a built-in simulation.');
 }
 
-function compilePresentation(parts: readonly ast.Part[], place: Place): Presentation | undefined {
+function compilePresentation(parts: readonly ast.Part[], place: CompileContext): Presentation | undefined {
   const { problems, setting } = place;
   const view = onlyOne(parts.filter(ast.isView), '"view"', problems);
   const labels = parts.filter(ast.isLabels).flatMap((each) => each.labels);
@@ -78,7 +78,7 @@ function compilePresentation(parts: readonly ast.Part[], place: Place): Presenta
   };
 }
 
-function compileAlternatives(part: ast.Control | ast.Compare, { setting, problems }: Place): Alternatives {
+function compileAlternatives(part: ast.Control | ast.Compare, { setting, problems }: CompileContext): Alternatives {
   const parameter = findParameter(part, 'parameter', setting.definition.parameters, problems);
   if (!parameter) return { parameter: '', options: [] };
   const options = part.values.flatMap((written) => {

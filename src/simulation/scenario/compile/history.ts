@@ -4,14 +4,14 @@ import { HISTORY_MODELS, type Condition, type HistoryModel } from '../../../engi
 import { simulations } from '../../catalog/registry.ts';
 import type * as ast from '../language/generated/ast.ts';
 import type { Setting } from '../setting.ts';
-import type { Place } from './place.ts';
+import type { CompileContext } from './place.ts';
 
 /** The models that a scenario may name: those of reads and writes, and any others that its system has. */
 export function modelsOf({ vocabulary }: Setting): readonly HistoryModel[] {
   return [...new Set([...HISTORY_MODELS, ...(vocabulary.history?.models ?? [])])];
 }
 
-export function compileHistory(condition: ast.HistoryCondition, place: Place): Condition {
+export function compileHistory(condition: ast.HistoryCondition, place: CompileContext): Condition {
   const { problems } = place;
   checkHistory(condition, place);
   const said = `${problems.word(condition, 'model', condition.model)}${condition.consistent ? ' consistent' : ''}`;
@@ -31,7 +31,7 @@ export function compileHistory(condition: ast.HistoryCondition, place: Place): C
 }
 
 /** Reports a problem if the system records no history of its clients. */
-export function checkHistory(node: AstNode, { setting: { definition, vocabulary }, problems }: Place): void {
+export function checkHistory(node: AstNode, { setting: { definition, vocabulary }, problems }: CompileContext): void {
   if (vocabulary.history) return;
   const others = [...simulations.values()].filter((each) => each.vocabulary.history).map(({ type }) => type);
   problems.add(

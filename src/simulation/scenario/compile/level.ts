@@ -2,14 +2,14 @@
 import { FAULT_KINDS, type Allowance, type Level } from '../../../engine/scene/scene.ts';
 import * as ast from '../language/generated/ast.ts';
 import { compileNamedNodes } from './named-nodes.ts';
-import { compileCount, lookUpWord, type Place } from './place.ts';
+import { compileCount, lookUpWord, type CompileContext } from './place.ts';
 import { onlyOne } from './problems.ts';
 
 const MAX_PAR = 9;
 const ON_MESSAGES: readonly string[] = ['drop', 'hold', 'duplicate'];
 
 /** Compiles a puzzle's level. Returns undefined for a puzzle without a par, whose moves take time. */
-export function compileLevel({ clauses }: ast.Puzzle, place: Place): Level | undefined {
+export function compileLevel({ clauses }: ast.Puzzle, place: CompileContext): Level | undefined {
   const { problems, setting } = place;
   const { timers, messages } = setting.vocabulary;
   const par = onlyOne(clauses.filter(ast.isPar), '"par"', problems);
@@ -36,7 +36,7 @@ export function compileLevel({ clauses }: ast.Puzzle, place: Place): Level | und
   };
 }
 
-function compileAllowance(allow: ast.Allow, place: Place): Allowance {
+function compileAllowance(allow: ast.Allow, place: CompileContext): Allowance {
   const { problems, setting } = place;
   const words = FAULT_KINDS.map((name) => ({ name }));
   const kinds = allow.kinds.flatMap((kind) => lookUpWord(allow, 'kinds', kind, 'fault', words, place)?.name ?? []);
@@ -58,7 +58,7 @@ function lookUpNames(
   written: readonly string[],
   what: string,
   words: readonly { readonly name: string }[],
-  place: Place,
+  place: CompileContext,
 ): readonly string[] {
   return written.flatMap((name) => lookUpWord(clause, 'names', name, what, words, place)?.name ?? []);
 }

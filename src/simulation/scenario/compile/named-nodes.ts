@@ -3,9 +3,9 @@ import type { NodeSet } from '../../../engine/scene/scene.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type * as ast from '../language/generated/ast.ts';
 import { compileSet } from './expressions.ts';
-import type { Place } from './place.ts';
+import type { CompileContext } from './place.ts';
 
-export function compileNamedNodes(set: ast.NodeSet, place: Place): NodeId[] {
+export function compileNamedNodes(set: ast.NodeSet, place: CompileContext): NodeId[] {
   const { problems, setting } = place;
   const resolve = (nodes: NodeSet): NodeId[] =>
     nodes.kind === 'union'

@@ -2,12 +2,12 @@
 import type { NodeSet } from '../../../engine/scene/scene.ts';
 import type { NodeSet as NodeSetNode } from '../language/generated/ast.ts';
 import { compileSet } from './expressions.ts';
-import type { Place } from './place.ts';
+import type { CompileContext } from './place.ts';
 
 const EVERYBODY: NodeSet = { kind: 'all', of: 'nodes' };
 
 /** The groups of a partition. "the rest" contains the nodes that are in none of the others. */
-export function compileGroups(sets: readonly NodeSetNode[], place: Place): readonly NodeSet[] {
+export function compileGroups(sets: readonly NodeSetNode[], place: CompileContext): readonly NodeSet[] {
   const named = sets.map((set) => (set.$type === 'TheRest' ? undefined : compileSet(set, place)));
   const others = named.filter((set) => set !== undefined);
   sets

@@ -4,7 +4,7 @@ import { readAmount } from '../quantities.ts';
 import { namesOf, findRole, type Setting } from '../setting.ts';
 import type { Problems } from './problems.ts';
 
-export interface Place {
+export interface CompileContext {
   readonly setting: Setting;
   readonly names: Names;
   readonly problems: Problems;
@@ -63,7 +63,7 @@ export class Names {
 }
 
 /** Defines a name for nodes, if it is a valid one. */
-export function giveName(node: AstNode, text: string, { names, setting, problems }: Place): string {
+export function giveName(node: AstNode, text: string, { names, setting, problems }: CompileContext): string {
   const name = problems.word(node, 'name', text);
   if (findRole(name, setting.vocabulary) !== undefined)
     problems.add(node, `"${name}" is already a role of the system. Choose another name.`, 'name');
@@ -80,7 +80,7 @@ export function lookUpWord<W extends { readonly name: string }>(
   text: string,
   what: string,
   words: readonly W[],
-  { problems }: Pick<Place, 'problems'>,
+  { problems }: Pick<CompileContext, 'problems'>,
 ): W | undefined {
   const word = problems.word(node, property, text);
   const small = word.toLowerCase();
@@ -99,7 +99,7 @@ export function lookUpShownWord<W extends { readonly name: string }>(
   text: string,
   what: string,
   words: readonly W[],
-  { problems, setting }: Place,
+  { problems, setting }: CompileContext,
 ): (Partial<W> & { readonly name: string }) | undefined {
   if (setting.vocabulary.isOpen) return { name: problems.word(node, property, text) } as Partial<W> & { name: string };
   return lookUpWord(node, property, text, what, words, { problems });
@@ -115,7 +115,7 @@ export function compileDuration(
   node: AstNode,
   property: string,
   text: string,
-  { problems }: Pick<Place, 'problems'>,
+  { problems }: Pick<CompileContext, 'problems'>,
   { least = 0 }: Bounds = {},
 ): number {
   const { value } = readAmount(text);
@@ -133,7 +133,7 @@ export function compileCount(
   node: AstNode,
   property: string,
   text: string,
-  { problems }: Pick<Place, 'problems'>,
+  { problems }: Pick<CompileContext, 'problems'>,
   { least = 0, most = Number.MAX_SAFE_INTEGER }: Bounds = {},
 ): number {
   const { value } = readAmount(text);

@@ -1,8 +1,9 @@
 /** Collects the problems of a syntax tree. */
 import { GrammarUtils, type AstNode } from 'langium';
+import type { TextSpan } from '../../../shared/util/text-positions.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { findNearestWord, suggestion } from '../nearest.ts';
-import type { Problem, Span } from '../problem.ts';
+import type { Problem } from '../problem.ts';
 import { readText } from '../quantities.ts';
 import { readWord, writeWord } from '../spelling.ts';
 
@@ -85,7 +86,7 @@ export class Problems {
   }
 }
 
-function spanOf(node: AstNode, property?: string): Span {
+function spanOf(node: AstNode, property?: string): TextSpan {
   const found = (property !== undefined && GrammarUtils.findNodeForProperty(node.$cstNode, property)) || node.$cstNode;
   return { start: found?.offset ?? 0, end: found?.end ?? 0 };
 }

@@ -1,16 +1,16 @@
 /** Compiles a puzzle. */
-import type { Move, Puzzle } from '../../../engine/scene/scene.ts';
+import type { SceneMove, Puzzle } from '../../../engine/scene/scene.ts';
 import { MAX_MOVES } from '../../../shared/contract/simulation/playground.ts';
 import type { Values } from '../../catalog/kit/definition.ts';
 import * as ast from '../language/generated/ast.ts';
 import { compileCondition } from './conditions.ts';
 import { compileLevel } from './level.ts';
-import { compileCount, compileDuration, lookUpWord, type Place } from './place.ts';
+import { compileCount, compileDuration, lookUpWord, type CompileContext } from './place.ts';
 import { onlyOne } from './problems.ts';
 import { compileOption } from './statements.ts';
 import { compileAssignments } from './system.ts';
 
-export function compilePuzzle(puzzle: ast.Puzzle, place: Place): Puzzle {
+export function compilePuzzle(puzzle: ast.Puzzle, place: CompileContext): Puzzle {
   const { problems } = place;
   const { clauses } = puzzle;
   const moves = compileMoves(clauses.filter(ast.isMove), place);
@@ -43,7 +43,7 @@ export function compilePuzzle(puzzle: ast.Puzzle, place: Place): Puzzle {
   };
 }
 
-function compileMoves(moves: readonly ast.Move[], place: Place): readonly Move[] {
+function compileMoves(moves: readonly ast.Move[], place: CompileContext): readonly SceneMove[] {
   return moves.map((move) => {
     if (moves.find(({ text }) => text === move.text) !== move)
       place.problems.add(move, 'Another move has this label.', 'text');
@@ -55,14 +55,18 @@ function compileMoves(moves: readonly ast.Move[], place: Place): readonly Move[]
   });
 }
 
-export function compileWin(win: ast.Win, place: Place): Puzzle['win'] {
+export function compileWin(win: ast.Win, place: CompileContext): Puzzle['win'] {
   if (win.kind && win.condition) return { kind: win.kind, condition: compileCondition(win.condition, place) };
   const properties = place.setting.properties.map(({ id }) => ({ name: id }));
   const property = lookUpWord(win, 'property', win.property!, 'property', properties, place);
   return { kind: 'violation', property: property?.name ?? '' };
 }
 
-function compileSolution(solution: ast.Solution, moves: readonly Move[], { problems }: Place): readonly number[] {
+function compileSolution(
+  solution: ast.Solution,
+  moves: readonly SceneMove[],
+  { problems }: CompileContext,
+): readonly number[] {
   return solution.moves.map((written) => {
     const wanted = problems.text(solution, 'moves', written);
     const index = moves.findIndex(({ label }) => label === wanted);
@@ -71,7 +75,7 @@ function compileSolution(solution: ast.Solution, moves: readonly Move[], { probl
   });
 }
 
-function compileFix(fix: ast.Fix, place: Place): Puzzle['fix'] {
+function compileFix(fix: ast.Fix, place: CompileContext): Puzzle['fix'] {
   return {
     label: place.problems.text(fix, 'text', fix.text),
     parameters: compileChanges(fix, place),
@@ -80,6 +84,9 @@ function compileFix(fix: ast.Fix, place: Place): Puzzle['fix'] {
   };
 }
 
-export function compileChanges({ parameters }: Pick<ast.Move, 'parameters'>, { setting, problems }: Place): Values {
+export function compileChanges(
+  { parameters }: Pick<ast.Move, 'parameters'>,
+  { setting, problems }: CompileContext,
+): Values {
   return compileAssignments(parameters, 'parameter', setting.definition.parameters, problems);
 }

@@ -2,10 +2,10 @@
 import type { Latency } from '../../../engine/sim/latency.ts';
 import { validateQuality, type LinkQuality } from '../../../engine/sim/network.ts';
 import type * as ast from '../language/generated/ast.ts';
-import { readAmount, type Unit } from '../quantities.ts';
-import { compileDuration, lookUpWord, type Place } from './place.ts';
+import { readAmount, type AmountUnit } from '../quantities.ts';
+import { compileDuration, lookUpWord, type CompileContext } from './place.ts';
 
-type Reporting = Pick<Place, 'problems'>;
+type Reporting = Pick<CompileContext, 'problems'>;
 
 /** The parameters of each distribution. All of them are required. */
 export const DISTRIBUTIONS = {
@@ -13,7 +13,7 @@ export const DISTRIBUTIONS = {
   normal: { mean: 'duration', deviation: 'duration' },
   lognormal: { median: 'duration', sigma: 'number' },
   pareto: { minimum: 'duration', alpha: 'number' },
-} as const satisfies Readonly<Record<string, Readonly<Record<string, Unit>>>>;
+} as const satisfies Readonly<Record<string, Readonly<Record<string, AmountUnit>>>>;
 
 type DistributionKind = keyof typeof DISTRIBUTIONS;
 
@@ -67,7 +67,7 @@ function compileDistribution(latency: ast.Distribution, place: Reporting): Laten
   const kinds = Object.keys(DISTRIBUTIONS).map((name) => ({ name: name as DistributionKind }));
   const kind = lookUpWord(latency, 'kind', latency.kind, 'distribution', kinds, place)?.name;
   if (!kind) return { kind: 'constant', value: 0 };
-  const wanted: Readonly<Record<string, Unit>> = DISTRIBUTIONS[kind];
+  const wanted: Readonly<Record<string, AmountUnit>> = DISTRIBUTIONS[kind];
   const given = new Map<string, number>();
   for (const argument of latency.arguments) {
     const name = place.problems.word(argument, 'name', argument.name);
@@ -83,14 +83,14 @@ function compileDistribution(latency: ast.Distribution, place: Reporting): Laten
   return { kind, ...Object.fromEntries(Object.keys(wanted).map((name) => [name, given.get(name) ?? 0])) } as Latency;
 }
 
-const UNITS: Readonly<Record<Unit, string>> = {
+const UNITS: Readonly<Record<AmountUnit, string>> = {
   number: 'a number',
   duration: 'a time such as 150ms',
   probability: 'a share such as 10%',
 };
 
 /** @param unit the required unit; a share may also be a number */
-function compileAmount(quantity: ast.Quantity, unit: Unit, { problems }: Reporting): number {
+function compileAmount(quantity: ast.Quantity, unit: AmountUnit, { problems }: Reporting): number {
   const { unit: found, value } = readAmount(quantity.text);
   if (found !== unit && !(unit === 'probability' && found === 'number'))
     problems.add(quantity, `Expected ${UNITS[unit]}, not ${quantity.text}.`);

@@ -3,14 +3,14 @@ import type { Experiment, Scene } from '../../../engine/scene/scene.ts';
 import * as ast from '../language/generated/ast.ts';
 import { compileCondition } from './conditions.ts';
 import { compileNamedNodes } from './named-nodes.ts';
-import { compileDuration, giveName, lookUpWord, type Place } from './place.ts';
+import { compileDuration, giveName, lookUpWord, type CompileContext } from './place.ts';
 import { onlyOne } from './problems.ts';
 import { compileChanges, compileWin } from './puzzle.ts';
 import { compileBlock } from './statements.ts';
 
 export type SimulatorParts = Pick<Scene, 'otherViews' | 'buttons' | 'experiments'>;
 
-export function compileSimulator(parts: readonly ast.Part[], place: Place): SimulatorParts {
+export function compileSimulator(parts: readonly ast.Part[], place: CompileContext): SimulatorParts {
   const { problems, setting } = place;
   const views = Object.keys(setting.definition.views ?? {}).map((name) => ({ name }));
   const view = parts.find(ast.isView);
@@ -36,7 +36,7 @@ export function compileSimulator(parts: readonly ast.Part[], place: Place): Simu
   };
 }
 
-function compileExperiment(experiment: ast.Experiment, place: Place): Experiment {
+function compileExperiment(experiment: ast.Experiment, place: CompileContext): Experiment {
   const { problems } = place;
   const { clauses } = experiment;
   const hint = onlyOne(clauses.filter(ast.isHint), '"hint"', problems);

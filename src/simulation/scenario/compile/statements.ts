@@ -2,7 +2,7 @@
 import {
   storySwitchOf,
   type Branching,
-  type Option,
+  type SceneOption,
   type Statement,
   type Strand,
 } from '../../../engine/scene/scene.ts';
@@ -12,18 +12,18 @@ import { compileAction } from './actions.ts';
 import { compileCondition } from './conditions.ts';
 import { compileSet } from './expressions.ts';
 import { compileNamedNodes } from './named-nodes.ts';
-import { compileCount, compileDuration, giveName, type Place } from './place.ts';
+import { compileCount, compileDuration, giveName, type CompileContext } from './place.ts';
 
 /** A loop with more rounds than this is no different from an endless one to somebody who reads the run. */
 const MAX_ROUNDS = 10_000;
 
-export function compileStrand(strand: ast.Strand, place: Place): Strand {
+export function compileStrand(strand: ast.Strand, place: CompileContext): Strand {
   const inside = { ...place, names: place.names.copy() };
   const begin = compileBegin(strand, inside);
   return { begin, then: compileBlock(strand.statements, inside) };
 }
 
-function compileBegin(strand: ast.Strand, place: Place): Strand['begin'] {
+function compileBegin(strand: ast.Strand, place: CompileContext): Strand['begin'] {
   switch (strand.$type) {
     case 'At':
       return { kind: 'at', time: compileDuration(strand, 'time', strand.time, place) };
@@ -46,11 +46,11 @@ function compileBegin(strand: ast.Strand, place: Place): Strand['begin'] {
   }
 }
 
-export function compileBlock(statements: readonly ast.Statement[], place: Place): readonly Statement[] {
+export function compileBlock(statements: readonly ast.Statement[], place: CompileContext): readonly Statement[] {
   return statements.map((statement) => compileStatement(statement, place));
 }
 
-function compileStatement(statement: ast.Statement, place: Place): Statement {
+function compileStatement(statement: ast.Statement, place: CompileContext): Statement {
   const { problems } = place;
   switch (statement.$type) {
     case 'Wait':
@@ -93,7 +93,7 @@ function compileStatement(statement: ast.Statement, place: Place): Statement {
   }
 }
 
-function compileBranching(branching: ast.Branching, place: Place): Branching {
+function compileBranching(branching: ast.Branching, place: CompileContext): Branching {
   const { problems } = place;
   const { style, options } = branching;
   const hasOneDefault = options.filter(({ isDefault }) => isDefault).length === 1;
@@ -110,7 +110,7 @@ function compileBranching(branching: ast.Branching, place: Place): Branching {
   };
 }
 
-export function compileOption(option: ast.Option | ast.Move, place: Place): Option {
+export function compileOption(option: ast.Option | ast.Move, place: CompileContext): SceneOption {
   return {
     label: place.problems.text(option, 'text', option.text),
     nodes: option.nodes ? compileNamedNodes(option.nodes, place) : [],
@@ -118,7 +118,7 @@ export function compileOption(option: ast.Option | ast.Move, place: Place): Opti
   };
 }
 
-function compileRepeat(repeat: ast.Repeat, place: Place): Statement {
+function compileRepeat(repeat: ast.Repeat, place: CompileContext): Statement {
   const times = compileCount(repeat, 'times', repeat.times, place, { most: MAX_ROUNDS });
   let rounds = times;
   for (let outer = repeat.$container; outer.$type === 'Repeat'; outer = outer.$container)
@@ -132,7 +132,7 @@ function compileRepeat(repeat: ast.Repeat, place: Place): Statement {
   return { kind: 'repeat', times, body: compileBlock(repeat.statements, place) };
 }
 
-function compileQuestion(ask: ast.Ask, { problems }: Place): Statement {
+function compileQuestion(ask: ast.Ask, { problems }: CompileContext): Statement {
   const { isHypothetical, shown } = ask;
   if (problems.isWhole(ask) && !ask.answers.some(({ kind }) => kind === 'right'))
     problems.add(ask, 'A question needs a right answer, as in: right "Nobody".', 'question');

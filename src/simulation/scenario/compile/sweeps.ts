@@ -10,7 +10,7 @@ import { readAmount } from '../quantities.ts';
 import { buildSetting, type Setting } from '../setting.ts';
 import { listCombinations, valuesBetween } from '../variation.ts';
 import { compileTerm } from './expressions.ts';
-import type { Place } from './place.ts';
+import type { CompileContext } from './place.ts';
 import type { Problems } from './problems.ts';
 import { parseParameterAmount, isOfUnit, findParameter, UNITS, compileValue, type CompiledSystem } from './system.ts';
 
@@ -105,7 +105,7 @@ export function settingsOfPoints(
   return settings;
 }
 
-export function compilePlot(plot: ast.Plot, place: Place): Plot {
+export function compilePlot(plot: ast.Plot, place: CompileContext): Plot {
   const { problems, setting } = place;
   const before = problems.list.length;
   const { term, type } = compileTerm(plot.value, place);

@@ -12,8 +12,8 @@ import { simulations } from '../../catalog/registry.ts';
 import { DESIGN, simulationName } from '../../catalog/saved.ts';
 import { serviceSimulation } from '../../catalog/user-systems/service/definition.ts';
 import type * as ast from '../language/generated/ast.ts';
-import type { Origin } from '../origin.ts';
-import { readAmount, type Amount, type Unit } from '../quantities.ts';
+import type { ScenarioOrigin } from '../origin.ts';
+import { readAmount, type Amount, type AmountUnit } from '../quantities.ts';
 import { parameterName, SEED, buildSetting, type Setting } from '../setting.ts';
 import { writeField } from '../spelling.ts';
 import { resolveDesign, isDesignFile } from './design.ts';
@@ -39,7 +39,7 @@ export function compileSystem(
   system: ast.System,
   searched: ast.Searched | undefined,
   problems: Problems,
-  origin: Origin,
+  origin: ScenarioOrigin,
 ): CompiledSystem | undefined {
   const written = system.program === undefined ? undefined : problems.text(system, 'program', system.program);
   const definition = resolveDefinition(system, written, origin, problems);
@@ -68,7 +68,7 @@ export function compileSystem(
   return { setting, system: meant };
 }
 
-/** The named systems. @param near as in `Origin` */
+/** The named systems. @param near as in `ScenarioOrigin` */
 function systemsIn(
   near: string | undefined,
 ): readonly { readonly name: string; readonly each: SimulationDefinition<unknown> }[] {
@@ -85,7 +85,7 @@ function systemsIn(
 function resolveDefinition(
   system: ast.System,
   written: string | undefined,
-  origin: Origin,
+  origin: ScenarioOrigin,
   problems: Problems,
 ): SimulationDefinition<unknown> | undefined {
   const all = [...systemsIn(origin.near), ...[...COMMANDS.keys()].map((each) => ({ name: each.type, each }))];
@@ -158,7 +158,7 @@ export function findParameter(
 
 /** The syntax of each unit in a scenario. */
 export const UNITS: Readonly<
-  Record<Exclude<ParameterDefinition['unit'], 'choice'>, readonly [unit: Unit, example: string]>
+  Record<Exclude<ParameterDefinition['unit'], 'choice'>, readonly [unit: AmountUnit, example: string]>
 > = {
   count: ['number', 'a number'],
   seed: ['number', 'a number'],
@@ -193,7 +193,7 @@ export function parseParameterAmount(written: Pick<Written, 'quantity'>, definit
 }
 
 /** Whether an amount has the wanted unit. A share may also be written as a number. */
-export function isOfUnit({ unit }: Amount, wanted: Unit): boolean {
+export function isOfUnit({ unit }: Amount, wanted: AmountUnit): boolean {
   return unit === wanted || (wanted === 'probability' && unit === 'number');
 }
 

@@ -2,7 +2,7 @@
 import type { AstNode } from 'langium';
 import type { Comparison } from '../../../engine/scene/scene.ts';
 import type { FieldWord } from '../../../engine/scene/vocabulary.ts';
-import type { Place } from './place.ts';
+import type { CompileContext } from './place.ts';
 
 /**
  * The type of a term. Durations are kept apart from numbers, except in the fields of events, where they are numbers of
@@ -20,7 +20,7 @@ export function checkComparison(
   one: ValueType | undefined,
   by: Comparison,
   other: ValueType | undefined,
-  { problems }: Place,
+  { problems }: CompileContext,
 ): void {
   if (one === undefined || other === undefined) return;
   const [left, right] = [takenAs(one, other), takenAs(other, one)];

@@ -7,12 +7,12 @@ import { toPlainSchedule } from '../../../engine/check/shrinking/script.ts';
 import type { Sliced } from '../../../engine/check/shrinking/shrinker.ts';
 import { EndlessScene, SceneRun } from '../../../engine/scene/scene-run.ts';
 import type { Scene } from '../../../engine/scene/scene.ts';
-import type { Stage } from '../../../engine/scene/vocabulary.ts';
+import type { SceneSetup } from '../../../engine/scene/vocabulary.ts';
 import { EVENT_CODES } from '../../../engine/sim/trace.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import { stageFor } from '../../catalog/stage.ts';
 
-export interface Candidate {
+export interface FailureCandidate {
   readonly scene: Scene;
   readonly seed: number;
   /** The time by which the failure has to occur. */
@@ -26,7 +26,7 @@ const SLICE = 200;
  * The system's own properties aren't checked, because they don't affect whether a claim holds, and checking them takes
  * time.
  */
-const NOTHING_WATCHED: ReturnType<Stage<unknown>['monitor']> = {
+const NOTHING_WATCHED: ReturnType<SceneSetup<unknown>['monitor']> = {
   afterStep: () => [],
   capture: () => undefined,
   restore: () => undefined,
@@ -37,7 +37,7 @@ const NOTHING_WATCHED: ReturnType<Stage<unknown>['monitor']> = {
  * @param names receives the messages during the run, for a schedule that looks them up
  */
 export function* judgeScene(
-  { scene, seed, until }: Candidate,
+  { scene, seed, until }: FailureCandidate,
   { kind, why }: Pick<SceneFailure, 'kind' | 'why'>,
   names?: MessageNames,
 ): Sliced<RunFailure | undefined> {

@@ -14,7 +14,7 @@ import { buildSystem } from '../../catalog/system.ts';
 import { changesOf, loweredValues } from '../../sessions/shrink.ts';
 import { storedRun, type StoredRun } from '../../sessions/stored-run.ts';
 import { carryOut } from '../trial.ts';
-import { isOfAbsence, shrinkScene, type Shrunk, type Smaller } from './shrink.ts';
+import { isOfAbsence, shrinkScene, type Shrunk, type SmallerInput } from './shrink.ts';
 import { buildStory, type StoryLine } from './story.ts';
 
 export interface Counterexample {
@@ -62,7 +62,7 @@ export function buildCounterexample(
   const shrunk = isShrunk ? shrinkScene(scene, seed, run, failure) : undefined;
   const { searched, parameters } = scene.system;
   const definition = simulationOf(scene.system);
-  const smaller: Smaller = shrunk?.smaller ?? {
+  const smaller: SmallerInput = shrunk?.smaller ?? {
     values: resolveValues(definition.parameters, { ...parameters, seed }),
     seed,
     schedule: run.run.schedule,
@@ -107,7 +107,7 @@ export function buildCounterexample(
   };
 }
 
-function failureIn({ violations }: Run<unknown>, { step, time }: Smaller, failure: SceneFailure): SceneFailure {
+function failureIn({ violations }: Run<unknown>, { step, time }: SmallerInput, failure: SceneFailure): SceneFailure {
   const { seen: _, ...same } = failure;
   const violation = violations.find(({ property }) => failure.kind === 'property' && property === failure.what);
   return { ...same, step, time, why: violation?.message ?? failure.why };
@@ -134,7 +134,7 @@ function viewOf(
 }
 
 /** Runs up to the failure, which may come at the very end without any event. */
-function repeat(run: Run<unknown>, { step, time }: Smaller): Run<unknown> {
+function repeat(run: Run<unknown>, { step, time }: SmallerInput): Run<unknown> {
   run.advanceTo(step);
   run.advanceUntil(time);
   return run;

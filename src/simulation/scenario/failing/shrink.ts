@@ -14,7 +14,7 @@ import { removable } from '../../../engine/check/shrinking/repairs.ts';
 import { runPasses } from '../../../engine/check/shrinking/run-passes.ts';
 import { RunShrinker, type RunSize } from '../../../engine/check/shrinking/run-shrinker.ts';
 import { MessageNames, scheduleFor } from '../../../engine/check/shrinking/script.ts';
-import { Shrinker, type Judge, type Pass, type Sliced } from '../../../engine/check/shrinking/shrinker.ts';
+import { Shrinker, type ShrinkJudge, type Pass, type Sliced } from '../../../engine/check/shrinking/shrinker.ts';
 import { reduce } from '../../../engine/check/shrink.ts';
 import type { SceneFailure } from '../../../engine/scene/failure.ts';
 import { drawSceneFaults, sortByTime, type SceneRun } from '../../../engine/scene/scene-run.ts';
@@ -30,7 +30,7 @@ import { stageFor } from '../../catalog/stage.ts';
 import { judgeScene } from './candidate.ts';
 
 /** The result of shrinking. */
-export interface Smaller {
+export interface SmallerInput {
   readonly values: Values;
   readonly seed: number;
   readonly schedule: Schedule;
@@ -39,7 +39,7 @@ export interface Smaller {
 }
 
 export interface Shrunk {
-  readonly smaller: Smaller;
+  readonly smaller: SmallerInput;
   readonly before: RunSize;
   readonly size: RunSize;
   readonly tries: number;
@@ -146,7 +146,7 @@ function shrinkSchedule({ scene, seed, run, failure, values, budget }: Failing, 
       until,
     ),
   );
-  const judge: Judge<RunCase<null>, RunFailure> = (candidate) => {
+  const judge: ShrinkJudge<RunCase<null>, RunFailure> = (candidate) => {
     const names = new MessageNames();
     return judgeScene(
       {
@@ -175,7 +175,7 @@ function shrinkDisturbances(
   claim: Claim | undefined,
 ): Shrunk | undefined {
   const stage = stageFor(scene, seed);
-  const judge: Judge<Disturbed, RunFailure> = ({ left }) => {
+  const judge: ShrinkJudge<Disturbed, RunFailure> = ({ left }) => {
     const those = (wanted: boolean) => left.flatMap(({ isDrawn, ...entry }) => (isDrawn === wanted ? [entry] : []));
     const schedule = sortByTime([...those(false), ...scene.schedule, ...those(true)]);
     return judgeScene(

@@ -1,14 +1,14 @@
 /** Suggests text to insert where the parser stopped, if it is clear what is missing. */
 import type { Fix } from '../problem.ts';
 import { writeText } from '../quantities.ts';
-import type { Token } from './messages.ts';
+import type { ParsedToken } from './messages.ts';
 
 /** The place where the parser stopped. */
-export interface Stop {
+export interface ParserStop {
   readonly text: string;
   /** The token at which the parser stopped, or undefined at the end of the text. */
-  readonly token: Token | undefined;
-  readonly previous: Token | undefined;
+  readonly token: ParsedToken | undefined;
+  readonly previous: ParsedToken | undefined;
   /** The only token that is possible there; undefined if there are several. */
   readonly expected: string | undefined;
 }
@@ -23,7 +23,7 @@ const UNITS: Readonly<Record<string, readonly string[]>> = {
 /** Tokens without a space before them. */
 const TIGHT = new Set([':', ')', '(']);
 
-export function fixesAt(stop: Stop): readonly Fix[] {
+export function fixesAt(stop: ParserStop): readonly Fix[] {
   const { text, token, previous, expected } = stop;
   if (expected === '}' && previous) return [insert(endOf(previous), isLastOfLine(text, previous) ? '\n}' : ' }')];
   if ((expected === '{' || expected === '=' || TIGHT.has(expected ?? '')) && previous)
@@ -35,7 +35,7 @@ export function fixesAt(stop: Stop): readonly Fix[] {
 }
 
 /** Suggests units for a number: the one that the text after it resembles, or else the likely ones. */
-function unitsFor(text: string, token: Token): readonly Fix[] {
+function unitsFor(text: string, token: ParsedToken): readonly Fix[] {
   const { start, end } = spanOf(token);
   const [behind = '', unit = ''] = /^ ?([a-zµ]+)(?!\w)/i.exec(text.slice(end)) ?? [];
   const meant = Object.keys(UNITS).find(
@@ -47,7 +47,7 @@ function unitsFor(text: string, token: Token): readonly Fix[] {
 }
 
 /** Suggests adding quotes. The rest of the line is probably meant as text, except for the braces that close blocks. */
-function quote(text: string, token: Token): Fix {
+function quote(text: string, token: ParsedToken): Fix {
   const { start } = spanOf(token);
   const [line = ''] = /^[^\r\n{}]*/.exec(text.slice(start)) ?? [];
   const meant = line
@@ -61,14 +61,14 @@ function insert(at: number, text: string): Fix {
   return { start: at, end: at, text };
 }
 
-function spanOf({ startOffset, image }: Token): { readonly start: number; readonly end: number } {
+function spanOf({ startOffset, image }: ParsedToken): { readonly start: number; readonly end: number } {
   return { start: startOffset, end: startOffset + image.length };
 }
 
-function endOf(token: Token): number {
+function endOf(token: ParsedToken): number {
   return spanOf(token).end;
 }
 
-function isLastOfLine(text: string, token: Token): boolean {
+function isLastOfLine(text: string, token: ParsedToken): boolean {
   return /^[^\S\r\n]*(\/\/.*)?(\r|\n|$)/.test(text.slice(endOf(token)));
 }

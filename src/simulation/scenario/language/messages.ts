@@ -4,7 +4,7 @@ import { capitalized } from '../../../shared/util/text.ts';
 import { describeRule } from './descriptions.ts';
 
 type Options<K extends keyof AbstractParserErrorMessageProvider> = Parameters<AbstractParserErrorMessageProvider[K]>[0];
-export type Token = Options<'buildMismatchTokenMessage'>['actual'];
+export type ParsedToken = Options<'buildMismatchTokenMessage'>['actual'];
 
 export class Messages extends AbstractParserErrorMessageProvider {
   /** The token type that the parser was missing at its last error, if only one was possible. */
@@ -34,7 +34,7 @@ function describeMissingToken(expected: string, found: string): string {
   return `Put ${value ?? `"${expected}"`} before ${found}.`;
 }
 
-function noSuchThing(token: Token | undefined, rule: string): string {
+function noSuchThing(token: ParsedToken | undefined, rule: string): string {
   return `${token ? capitalized(show(token)) : 'This'} isn't allowed here. ${describeRule(rule.replace(/\W/g, ''))}`.trimEnd();
 }
 
@@ -49,7 +49,7 @@ export function describeUnreadableText(found: string): string {
 /** The phrase that messages use if there is no next token. */
 export const END_OF_TEXT = 'the end of the text';
 
-export function show({ image, tokenType }: Token): string {
+export function show({ image, tokenType }: ParsedToken): string {
   if (tokenType.name === 'EOF' || image === '') return END_OF_TEXT;
   const bare = tokenType.name === 'TEXT' ? image.slice(1, -1) : image;
   return `"${bare.length > 40 ? `${bare.slice(0, 40)}…` : bare}"`;

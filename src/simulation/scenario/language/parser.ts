@@ -1,11 +1,12 @@
 /** Parses a text to a syntax tree with the grammar in `dsim.langium`. */
 import { AstUtils, type CompositeCstNode, type CstNode, type LangiumParser, type Mutable } from 'langium';
+import type { TextSpan } from '../../../shared/util/text-positions.ts';
 import { objectionToLength } from '../limits.ts';
 import { findNearestWord } from '../nearest.ts';
-import { positionOf, type Fix, type Problem, type Span } from '../problem.ts';
+import { positionOf, type Fix, type Problem } from '../problem.ts';
 import { fixesAt } from './fixes.ts';
 import type { Scenario } from './generated/ast.ts';
-import { END_OF_TEXT, show, describeUnreadableText, type Messages, type Token } from './messages.ts';
+import { END_OF_TEXT, show, describeUnreadableText, type Messages, type ParsedToken } from './messages.ts';
 import { dsim, keywords, missingTokens, parseTokens } from './services.ts';
 import { splitIntoParts, withoutLine } from './parts.ts';
 
@@ -17,7 +18,7 @@ export interface Parsed {
   /** The problems, in the order of the text. */
   readonly problems: readonly Problem[];
   /** Tokens that aren't in the tree, because something is wrong with them or right next to them. */
-  readonly lost: readonly Token[];
+  readonly lost: readonly ParsedToken[];
 }
 
 /**
@@ -68,7 +69,7 @@ function withSmallKeywords(text: string): string {
 const HEADER = missingTokens('scenario ""');
 
 /** Parses each part on its own, so a mistake in one doesn't affect the others. */
-function parsePiecemeal(text: string, tokens: readonly Token[], strangers: readonly Problem[]): Parsed {
+function parsePiecemeal(text: string, tokens: readonly ParsedToken[], strangers: readonly Problem[]): Parsed {
   // If a quote is never closed, everything after it is really text, even if it looks like tokens.
   const readable = tokens.filter(
     ({ startOffset }) => !strangers.some(({ start, end }) => startOffset >= start && startOffset < end),
@@ -106,10 +107,10 @@ function adopt(scenario: Mutable<Scenario>, others: readonly Scenario[]): void {
 interface Piece {
   readonly text: string;
   /** The tokens that turn the piece into a complete scenario. */
-  readonly before: readonly Token[];
-  readonly tokens: readonly Token[];
+  readonly before: readonly ParsedToken[];
+  readonly tokens: readonly ParsedToken[];
   /** The token after the piece, or undefined at the end of the text. */
-  readonly next: Token | undefined;
+  readonly next: ParsedToken | undefined;
 }
 
 interface Reading {
@@ -117,14 +118,14 @@ interface Reading {
   readonly tree: Scenario | undefined;
   readonly problems: readonly Problem[];
   /** The tokens that are in the tree. */
-  readonly taken: readonly Token[];
+  readonly taken: readonly ParsedToken[];
 }
 
 /** Leaves out lines with mistakes until the others can be read. */
 function read(piece: Piece, strangeLines: ReadonlySet<number>): Reading {
   const problems: Problem[] = [];
   const nothing: Reading = { tree: undefined, problems, taken: [] };
-  let left: readonly Token[] | undefined = piece.tokens;
+  let left: readonly ParsedToken[] | undefined = piece.tokens;
   for (const line of linesOf(piece.tokens)) if (strangeLines.has(line)) left = left && withoutLine(left, line);
   const deep = left && findDeepNesting(left);
   if (deep)
@@ -143,12 +144,12 @@ function read(piece: Piece, strangeLines: ReadonlySet<number>): Reading {
 }
 
 interface Attempt {
-  readonly tokens: readonly Token[];
+  readonly tokens: readonly ParsedToken[];
   readonly tree: Scenario;
   readonly error: ParserError | undefined;
 }
 
-function tryToRead({ text, before }: Piece, tokens: readonly Token[]): Attempt {
+function tryToRead({ text, before }: Piece, tokens: readonly ParsedToken[]): Attempt {
   const { value, parserErrors } = parseTokens(text, [...before, ...tokens]);
   return { tokens, tree: value, error: parserErrors[0] };
 }
@@ -177,18 +178,18 @@ function retryWithoutLine(piece: Piece, { tokens, error }: Attempt): Attempt | u
 }
 
 /** Adds the closing braces that are missing at the end. */
-function closeBraces(tokens: readonly Token[]): readonly Token[] | undefined {
+function closeBraces(tokens: readonly ParsedToken[]): readonly ParsedToken[] | undefined {
   const open = tokens.reduce((depth, { image }) => depth + (image === '{' ? 1 : image === '}' ? -1 : 0), 0);
   if (open <= 0) return undefined;
   return [...tokens, ...missingTokens('}'.repeat(open))];
 }
 
-function linesOf(tokens: readonly Token[]): ReadonlySet<number> {
+function linesOf(tokens: readonly ParsedToken[]): ReadonlySet<number> {
   return new Set(tokens.map(({ startLine }) => startLine ?? 0));
 }
 
 /** Returns a token's offset. The end of the text comes after everything else. */
-function offsetOf({ startOffset }: Token): number {
+function offsetOf({ startOffset }: ParsedToken): number {
   return startOffset >= 0 ? startOffset : Infinity;
 }
 
@@ -237,7 +238,7 @@ function explainParserError({ token, message, name, ...error }: ParserError, { t
 }
 
 /** Reports a needless article. People write "crash the leader", but the language has "the" only in "the rest". */
-function findNeedlessArticle(text: string, token: Token | undefined): Problem | undefined {
+function findNeedlessArticle(text: string, token: ParsedToken | undefined): Problem | undefined {
   if (token?.image !== 'the') return undefined;
   const { start, end } = spanOf(token);
   const [, space = '', word] = /^([ \t]+)(\w[\w-]*|'.*?')/.exec(text.slice(end)) ?? [];
@@ -247,7 +248,7 @@ function findNeedlessArticle(text: string, token: Token | undefined): Problem | 
 }
 
 /** Reports a decimal comma. "0,5%" would be read as a 0 followed by 5%. */
-function findDecimalComma(text: string, token: Token): Problem | undefined {
+function findDecimalComma(text: string, token: ParsedToken): Problem | undefined {
   const { start: last, end } = spanOf(token);
   const [number, whole] = /(\d+),$/.exec(text.slice(0, last)) ?? [];
   if (number === undefined || !/^\d/.test(token.image)) return undefined;
@@ -257,7 +258,7 @@ function findDecimalComma(text: string, token: Token): Problem | undefined {
 }
 
 /** Reports a bare word in a comparison as text that lacks its quotes. It could only be a field with "of" after it. */
-function findUnquotedText(text: string, token: Token): Problem | undefined {
+function findUnquotedText(text: string, token: ParsedToken): Problem | undefined {
   const { start, end } = spanOf(token);
   if (!/[=!<>]\s*$/.test(text.slice(0, start))) return undefined;
   return {
@@ -268,12 +269,12 @@ function findUnquotedText(text: string, token: Token): Problem | undefined {
   };
 }
 
-function spanOf({ startOffset, image }: Token): Span {
+function spanOf({ startOffset, image }: ParsedToken): TextSpan {
   return { start: startOffset, end: startOffset + image.length };
 }
 
 /** Returns the span of the text's last character, which is marked if something is missing at the end. */
-function endOf(text: string): Span {
+function endOf(text: string): TextSpan {
   const end = text.trimEnd().length;
   return { start: Math.max(0, end - 1), end };
 }
@@ -282,19 +283,19 @@ function endOf(text: string): Span {
  * Returns the token before an error. The parser's general error type lacks this field, although every actual error has
  * it.
  */
-function previousOf(error: object): Token | undefined {
-  const token = 'previousToken' in error ? (error.previousToken as Token | undefined) : undefined;
+function previousOf(error: object): ParsedToken | undefined {
+  const token = 'previousToken' in error ? (error.previousToken as ParsedToken | undefined) : undefined;
   return token !== undefined && token.startOffset >= 0 ? token : undefined;
 }
 
-function keywordMeant({ image, tokenType }: Token): string | undefined {
+function keywordMeant({ image, tokenType }: ParsedToken): string | undefined {
   return tokenType.name === 'WORD' && image.length >= SHORTEST_MEANT
     ? findNearestWord(image, meaningfulWords)
     : undefined;
 }
 
 /** The place where brackets, or a series of "not", are nested too deeply. */
-function findDeepNesting(tokens: readonly Token[]): Token | undefined {
+function findDeepNesting(tokens: readonly ParsedToken[]): ParsedToken | undefined {
   let brackets = 0;
   let nots = 0;
   for (const token of tokens) {

@@ -16,12 +16,12 @@ import {
 } from 'langium';
 import type { Scenario } from './generated/ast.ts';
 import { DsimGeneratedModule, DsimGeneratedSharedModule } from './generated/module.ts';
-import { Messages, type Token } from './messages.ts';
+import { Messages, type ParsedToken } from './messages.ts';
 import { normalizeText, type NormalizedText } from './normalize.ts';
 
 /** Splits a text into tokens, or returns those that were computed before. */
 class TokenSource extends DefaultLexer {
-  private cut: readonly Token[] | undefined;
+  private cut: readonly ParsedToken[] | undefined;
 
   override tokenize(text: string, options?: TokenizeOptions): LexerResult {
     if (this.cut) return { tokens: [...this.cut], hidden: [], errors: [] };
@@ -29,7 +29,7 @@ class TokenSource extends DefaultLexer {
     return meant ? asTyped(super.tokenize(meant.text, options), meant, text) : super.tokenize(text, options);
   }
 
-  handOut<R>(tokens: readonly Token[], use: () => R): R {
+  handOut<R>(tokens: readonly ParsedToken[], use: () => R): R {
     this.cut = tokens;
     try {
       return use();
@@ -46,7 +46,7 @@ function asTyped(
   typed: string,
 ): LexerResult {
   const columnOf = (offset: number): number => offset - typed.lastIndexOf('\n', offset - 1);
-  const moved = (token: Token): Token => {
+  const moved = (token: ParsedToken): ParsedToken => {
     const [startOffset, endOffset] = [offsets[token.startOffset]!, offsets[token.endOffset ?? token.startOffset]!];
     return {
       ...token,
@@ -88,12 +88,12 @@ export const dsim = createServices();
  * Parses some of a text's tokens. The resulting nodes have their positions in the whole text, except for inserted
  * tokens, which have none.
  */
-export function parseTokens(text: string, tokens: readonly Token[]): ParseResult<Scenario> {
+export function parseTokens(text: string, tokens: readonly ParsedToken[]): ParseResult<Scenario> {
   return (dsim.parser.Lexer as TokenSource).handOut(tokens, () => dsim.parser.LangiumParser.parse<Scenario>(text));
 }
 
 /** Creates tokens that are missing in the text. */
-export function missingTokens(text: string): readonly Token[] {
+export function missingTokens(text: string): readonly ParsedToken[] {
   return dsim.parser.Lexer.tokenize(text).tokens.map((token) => ({
     ...token,
     startOffset: NaN,

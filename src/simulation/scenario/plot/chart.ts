@@ -1,29 +1,29 @@
 /** The content of a plot before it is drawn: one line per value of the second axis, along the values of the first. */
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { formatDuration } from '../../catalog/kit/format.ts';
-import type { Axis, Measure, PointResult, Spread, SweepResult } from '../sweep.ts';
+import type { SweepAxis, SweepMeasure, PointResult, ValueSpread, SweepResult } from '../sweep.ts';
 
 export interface Chart {
   readonly title: string;
   /** The axis along which the lines run, or undefined if nothing varies. */
-  readonly along: Axis | undefined;
+  readonly along: SweepAxis | undefined;
   /** The axis that distinguishes the lines; undefined if there is only one. */
-  readonly across: Axis | undefined;
-  readonly lines: readonly Line[];
+  readonly across: SweepAxis | undefined;
+  readonly lines: readonly PlotLine[];
   format(value: number): string;
 }
 
-export interface Line {
+export interface PlotLine {
   /** The value of the second axis. */
   readonly name: string;
-  readonly points: readonly ChartPoint[];
+  readonly points: readonly PlotPoint[];
 }
 
-export interface ChartPoint extends Pick<PointResult, 'runs' | 'failed'> {
+export interface PlotPoint extends Pick<PointResult, 'runs' | 'failed'> {
   /** The point's index among the values of the first axis. */
   readonly at: number;
   /** The spread of the measured values, or null if there is no value to show. */
-  readonly spread: Spread | null;
+  readonly spread: ValueSpread | null;
 }
 
 /** Builds one chart per plot. A scenario without plots gets a chart of how many runs failed. */
@@ -36,7 +36,7 @@ export function chartsOf(result: SweepResult): readonly Chart[] {
 function chartOf(
   { axes: [along, across], points }: SweepResult,
   title: string,
-  spreadOf: (point: PointResult) => Spread | null,
+  spreadOf: (point: PointResult) => ValueSpread | null,
   format: Chart['format'],
 ): Chart {
   const names = across?.names ?? [''];
@@ -49,12 +49,12 @@ function chartOf(
   return { title, along, across, lines, format };
 }
 
-function failuresOf({ runs, failed }: PointResult): Spread {
+function failuresOf({ runs, failed }: PointResult): ValueSpread {
   return { runs, minimum: failed, median: failed, maximum: failed };
 }
 
 /** Chooses the format of a plot's values. */
-export function formatOf({ unit }: Measure): Chart['format'] {
+export function formatOf({ unit }: SweepMeasure): Chart['format'] {
   return unit === 'duration' ? (time) => formatDuration(Math.round(time)) : (value) => formatNumber(value, 3);
 }
 
@@ -62,7 +62,7 @@ export function formatOf({ unit }: Measure): Chart['format'] {
  * Describes a point, as in
  * `Servers 5, Election timeout (max) 300ms: 201 ms, from 150 ms to 300 ms in 20 runs, and 1 of 20 failed`.
  */
-export function describePoint({ along, across, format }: Chart, { name }: Line, point: ChartPoint): string {
+export function describePoint({ along, across, format }: Chart, { name }: PlotLine, point: PlotPoint): string {
   const { at, spread, runs, failed } = point;
   const where = [along && `${along.label} ${along.names[at]}`, across && `${across.label} ${name}`].filter(Boolean);
   const hasRange = spread && spread.minimum < spread.maximum;

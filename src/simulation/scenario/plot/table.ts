@@ -1,9 +1,9 @@
 /** The results of a sweep as tables, one for each plot. */
 import { formatNumber } from '../../../shared/util/numbers.ts';
-import type { PointResult, Spread, SweepResult } from '../sweep.ts';
+import type { PointResult, ValueSpread, SweepResult } from '../sweep.ts';
 import { formatOf } from './chart.ts';
 
-export interface Table {
+export interface PlotTable {
   /** The plot's title; empty if there is no plot. */
   readonly title: string;
   readonly columns: readonly TableColumn[];
@@ -22,7 +22,7 @@ interface Column extends TableColumn {
 }
 
 /** Builds one table per plot. A scenario without plots gets a table of the runs. */
-export function tablesOf(result: SweepResult): readonly Table[] {
+export function tablesOf(result: SweepResult): readonly PlotTable[] {
   const common = [...valueColumns(result), ...runColumns(result)];
   if (result.plots.length === 0) return [tableOf('', common, result.points)];
   return result.plots.map(({ title }, index) =>
@@ -31,7 +31,7 @@ export function tablesOf(result: SweepResult): readonly Table[] {
 }
 
 /** Formats tables as lines without trailing line breaks, with an empty line between two tables. */
-export function tableLines(tables: readonly Table[]): readonly string[] {
+export function tableLines(tables: readonly PlotTable[]): readonly string[] {
   return tables.flatMap((table, index) => [
     ...(index > 0 ? [''] : []),
     ...(table.title === '' ? [] : [table.title]),
@@ -57,7 +57,7 @@ function runColumns({ points }: SweepResult): readonly Column[] {
 
 function plotColumns({ plots, points }: SweepResult, plot: number): readonly Column[] {
   const format = formatOf(plots[plot]!);
-  const spread = (head: string, value: (spread: Spread) => number): Column => ({
+  const spread = (head: string, value: (spread: ValueSpread) => number): Column => ({
     head,
     cell: (point) => written(point.plots[plot], (found) => format(value(found))),
     isNumber: true,
@@ -76,11 +76,11 @@ function number(head: string, value: (point: PointResult) => number): Column {
   return { head, cell: (point) => formatNumber(value(point), 3), isNumber: true };
 }
 
-function written(spread: Spread | null | undefined, write: (spread: Spread) => string): string {
+function written(spread: ValueSpread | null | undefined, write: (spread: ValueSpread) => string): string {
   return spread ? write(spread) : '-';
 }
 
-function tableOf(title: string, columns: readonly Column[], points: readonly PointResult[]): Table {
+function tableOf(title: string, columns: readonly Column[], points: readonly PointResult[]): PlotTable {
   return {
     title,
     columns: columns.map(({ head, isNumber }) => ({ head, isNumber })),
@@ -88,7 +88,7 @@ function tableOf(title: string, columns: readonly Column[], points: readonly Poi
   };
 }
 
-function alignedRows({ columns, rows }: Table): readonly string[] {
+function alignedRows({ columns, rows }: PlotTable): readonly string[] {
   const all = [columns.map(({ head }) => head), ...rows];
   const widths = columns.map((_, column) => Math.max(...all.map((row) => row[column]!.length)));
   return all.map((row) =>

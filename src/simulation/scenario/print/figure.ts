@@ -1,5 +1,5 @@
 /** Writes a scene's view, labels, controls and puzzle as text. */
-import type { Alternatives, Experiment, Level, Move, Puzzle, Scene } from '../../../engine/scene/scene.ts';
+import type { Alternatives, Experiment, Level, SceneMove, Puzzle, Scene } from '../../../engine/scene/scene.ts';
 import { writeDuration, writeText } from '../quantities.ts';
 import { parameterName, type Setting } from '../setting.ts';
 import { writeField, writeWord } from '../spelling.ts';
@@ -85,12 +85,12 @@ function writeLevel({ par, allowances, ignored }: Level, setting: Setting): read
   ];
 }
 
-function writeMove(move: Move, setting: Setting): readonly string[] {
+function writeMove(move: SceneMove, setting: Setting): readonly string[] {
   const condition = move.condition ? ` when ${writeCondition(move.condition, setting)}` : '';
   const head = `move ${writeOptionHead(move, setting)}${condition}${writeChanges(move, setting)}`;
   return block(head, writeStatements(move.body, setting));
 }
 
-function writeChanges({ parameters }: Pick<Move, 'parameters'>, { definition }: Setting, keyword = 'set'): string {
+function writeChanges({ parameters }: Pick<SceneMove, 'parameters'>, { definition }: Setting, keyword = 'set'): string {
   return Object.keys(parameters).length === 0 ? '' : ` ${keyword} ${writeValues(definition, parameters)}`;
 }

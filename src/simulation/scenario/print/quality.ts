@@ -2,7 +2,7 @@
 import type { Latency } from '../../../engine/sim/latency.ts';
 import type { LinkQuality } from '../../../engine/sim/network.ts';
 import { DISTRIBUTIONS } from '../compile/quality.ts';
-import { writeDuration, writeProbability, type Unit } from '../quantities.ts';
+import { writeDuration, writeProbability, type AmountUnit } from '../quantities.ts';
 
 export function writeQuality({ latency, loss, duplication, reordering, ordered, bandwidth }: LinkQuality): string {
   return [
@@ -27,7 +27,9 @@ function writeLatency(latency: Latency): string {
       return `measured(${latency.quantiles.map(({ probability, value }) => `${writeProbability(probability)} ${writeDuration(value)}`).join(', ')})`;
     default: {
       const values = latency as unknown as Readonly<Record<string, number>>;
-      const parameters: readonly (readonly [name: string, unit: Unit])[] = Object.entries(DISTRIBUTIONS[latency.kind]);
+      const parameters: readonly (readonly [name: string, unit: AmountUnit])[] = Object.entries(
+        DISTRIBUTIONS[latency.kind],
+      );
       return `${latency.kind}(${parameters.map(([name, unit]) => `${name} ${unit === 'duration' ? writeDuration(values[name]!) : values[name]}`).join(', ')})`;
     }
   }

@@ -1,5 +1,5 @@
 /** Writes statements and strands as text. */
-import type { Option, Question, Statement, StorySwitch, Strand } from '../../../engine/scene/scene.ts';
+import type { SceneOption, QuestionInScene, Statement, StorySwitch, Strand } from '../../../engine/scene/scene.ts';
 import { writeDuration, writeText } from '../quantities.ts';
 import type { Setting } from '../setting.ts';
 import { writeName } from '../spelling.ts';
@@ -32,7 +32,7 @@ export function writeAs(name: string | null, setting: Setting): string {
 }
 
 /** The label of an option or a move, with its nodes. */
-export function writeOptionHead({ label, nodes }: Option, setting: Setting): string {
+export function writeOptionHead({ label, nodes }: SceneOption, setting: Setting): string {
   return nodes.length === 0 ? writeText(label) : `${writeText(label)} at ${writeNodes(nodes, setting)}`;
 }
 
@@ -80,7 +80,7 @@ function writeStatement(statement: Statement, setting: Setting): readonly string
   }
 }
 
-function writeQuestion(asked: Question): readonly string[] {
+function writeQuestion(asked: QuestionInScene): readonly string[] {
   const { question, isHypothetical, answers, explanation, shown } = asked;
   return block(`ask ${writeText(question)}${isHypothetical ? ' hypothetical' : ''}${writeStorySwitch(asked)}`, [
     ...answers.map(({ text, isRight }) => `${isRight ? 'right' : 'wrong'} ${writeText(text)}`),

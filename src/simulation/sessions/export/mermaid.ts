@@ -13,7 +13,7 @@ import { eventsIn, type Excerpt } from './excerpt.ts';
 const MAX_LINES = 400;
 const MAX_CHARACTERS = 45_000;
 
-export interface Diagram {
+export interface MermaidDiagram {
   readonly text: string;
   /** Says what was left out, in a sentence; null if nothing was. */
   readonly remark: string | null;
@@ -30,7 +30,7 @@ const LOSSES: Partial<Record<EventKind, string>> = {
   drop: 'dropped',
 };
 
-export function toMermaid(excerpt: Excerpt): Diagram {
+export function toMermaid(excerpt: Excerpt): MermaidDiagram {
   const { system, trace } = excerpt;
   const [first, end] = eventsIn(excerpt);
   const lines = ['sequenceDiagram', ...participants(system)];

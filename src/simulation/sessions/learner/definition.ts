@@ -18,7 +18,7 @@ import { drawFailingRaft, showsRaft } from './raft.ts';
 import { LEARNER } from './record.ts';
 import { narratePrinted, requestsAt } from './requests.ts';
 import { drawFailingRun } from './sequence.ts';
-import type { Task } from './task.ts';
+import type { ExerciseTask } from './task.ts';
 
 /** Runs the learner's code under another schedule. */
 export type RecordAgain = (schedule: Schedule) => Promise<RunRecord>;
@@ -26,7 +26,7 @@ export type RecordAgain = (schedule: Schedule) => Promise<RunRecord>;
 const CASE = 'case';
 
 export function learnerSimulation(
-  task: Task,
+  task: ExerciseTask,
   record: RunRecord,
   recordAgain: RecordAgain,
 ): SimulationDefinition<unknown> {
@@ -84,7 +84,7 @@ function recordAt({ simulator }: RunMoment<unknown>): RunRecord {
   return (simulator.system as RecordedSystem).record;
 }
 
-function systemOf(task: Task, record: RunRecord): RecordedSystem {
+function systemOf(task: ExerciseTask, record: RunRecord): RecordedSystem {
   const { names, clients = [], external = [], nodes, network } = record;
   return {
     task,

@@ -4,10 +4,10 @@ import type { RunRecord } from '../../../engine/sim/recorded-process.ts';
 import type { System } from '../../../engine/sim/system.ts';
 import type { StoredRun } from '../stored-run.ts';
 import { StoredWords } from './record.ts';
-import type { Task } from './task.ts';
+import type { ExerciseTask } from './task.ts';
 
 export interface RecordedSystem extends System<unknown> {
-  readonly task: Task;
+  readonly task: ExerciseTask;
   readonly record: RunRecord;
 }
 
@@ -17,7 +17,7 @@ export function isRecorded(system: System<unknown>): system is RecordedSystem {
 
 export type InFile = NonNullable<StoredRun['learner']>;
 
-export function inFile({ requests, words, ...told }: Task, record: RunRecord): InFile {
+export function inFile({ requests, words, ...told }: ExerciseTask, record: RunRecord): InFile {
   return {
     ...told,
     ...(requests && { requests: [...requests] }),

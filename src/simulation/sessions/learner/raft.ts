@@ -1,5 +1,5 @@
 /** A failing run of a learner's Raft in Raft's picture, with the events that show the failure numbered at their servers. */
-import type { RunRecord, Turn } from '../../../engine/sim/recorded-process.ts';
+import type { RunRecord, ProcessReaction } from '../../../engine/sim/recorded-process.ts';
 import type { NetworkView } from '../../../shared/contract/simulation/views/network.ts';
 import type { PicturedMoment } from '../../catalog/kit/definition.ts';
 import { drawLearnersNetwork } from '../../catalog/user-systems/program/raft/network.ts';
@@ -23,6 +23,6 @@ export function drawFailingRaft(moment: PicturedMoment<unknown>, { failure, node
   });
 }
 
-function showsEntries({ shown }: Turn): boolean {
+function showsEntries({ shown }: ProcessReaction): boolean {
   return (readRaftState(shown)?.log?.entries.length ?? 0) > 0;
 }

@@ -3,10 +3,10 @@ import { labelOfMessage } from '../../../engine/sim/plain-message.ts';
 import type { RunRecord } from '../../../engine/sim/recorded-process.ts';
 import type { SequenceView } from '../../../shared/contract/simulation/views/sequence.ts';
 import type { PicturedMoment } from '../../catalog/kit/definition.ts';
-import { buildSequenceView, type Occasion, type Wording } from '../../catalog/kit/views/sequence.ts';
+import { buildSequenceView, type Occasion, type CaptionOrText } from '../../catalog/kit/views/sequence.ts';
 import { labelNode } from '../../catalog/user-systems/program/worded.ts';
 import { labelMessage } from '../../catalog/user-systems/program/words.ts';
-import type { Task } from './task.ts';
+import type { ExerciseTask } from './task.ts';
 
 /** The most lanes that fit beside the code. */
 const MAX_LANES = 6;
@@ -14,7 +14,7 @@ const MAX_LANES = 6;
 export function drawFailingRun(
   moment: PicturedMoment<unknown>,
   { names, nodes, failure }: RunRecord,
-  { words = {}, requests }: Task,
+  { words = {}, requests }: ExerciseTask,
 ): SequenceView {
   const evidence = failure?.evidence ?? [];
   // Where the lanes are crowded, a node that does nothing but start gives up its own.
@@ -23,7 +23,7 @@ export function drawFailingRun(
   const active = names.length < MAX_LANES ? [] : [...names.keys()].filter(isActive);
   const involvedFirst = new Set([...evidence.map(({ node }) => node), ...(active.length > 1 ? active : names.keys())]);
   /** Marks the evidence with the same numbers as in the code. */
-  const markEvidence = (_: unknown, { event, node }: Occasion): Wording => {
+  const markEvidence = (_: unknown, { event, node }: Occasion): CaptionOrText => {
     const step = moment.trace.stepOf(event);
     const here = evidence.filter((each) => each.step === step && each.node === node);
     if (here.length === 0) return undefined;

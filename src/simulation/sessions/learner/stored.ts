@@ -6,10 +6,10 @@ import { openSession } from '../session.ts';
 import type { StoredRun } from '../stored-run.ts';
 import { learnerSimulation } from './definition.ts';
 import { inFile, type InFile } from './in-file.ts';
-import type { Task } from './task.ts';
+import type { ExerciseTask } from './task.ts';
 
 /** Stores a learner's run so that it opens at the moment of the failure. */
-export async function storedLearnerRun(task: Task, record: RunRecord): Promise<StoredRun> {
+export async function storedLearnerRun(task: ExerciseTask, record: RunRecord): Promise<StoredRun> {
   const learner = inFile(task, record);
   const session = openSession(simulationOfFile(learner));
   const step = record.failure?.step ?? record.steps;

@@ -2,7 +2,7 @@ import type { ProgramWords } from '../../catalog/user-systems/program/words.ts';
 import type { ClientRequest } from './record.ts';
 
 /** The task that the learner's processes were written for. */
-export interface Task {
+export interface ExerciseTask {
   readonly exercise: string;
   /** The title of the failing test case. */
   readonly title: string;

@@ -32,7 +32,7 @@ export interface FailedRun {
   readonly until: Micros;
 }
 
-export type Change = CounterfactualView['change'];
+export type CounterfactualChange = CounterfactualView['change'];
 
 export interface ChangedRun {
   readonly values: Values;
@@ -51,12 +51,16 @@ export const GRACE = SECOND;
  * Returns the time up to which a changed run is checked. If a rule is changed, the run must stay correct for as long as
  * it is checked. If an event is left out, only this failure must not occur, because later events may cause another one.
  */
-function horizonFor(kind: Change['kind'], { time, until }: Pick<FailedRun, 'time' | 'until'>): Micros {
+function horizonFor(kind: CounterfactualChange['kind'], { time, until }: Pick<FailedRun, 'time' | 'until'>): Micros {
   return kind === 'values' ? until : Math.min(until, time + GRACE);
 }
 
 /** Collects all actions on the run, up to the time until which runs with this kind of change are checked. */
-export function* pastActions({ build }: Builder, failed: FailedRun, kind: Change['kind']): Sliced<PastActions> {
+export function* pastActions(
+  { build }: Builder,
+  failed: FailedRun,
+  kind: CounterfactualChange['kind'],
+): Sliced<PastActions> {
   const { values, seed, schedule } = failed;
   return yield* collectPastActions(build(values), seed, schedule, horizonFor(kind, failed));
 }
@@ -70,7 +74,7 @@ export function* runWithChange(
   builder: Builder,
   failed: FailedRun,
   done: PastActions,
-  change: Change,
+  change: CounterfactualChange,
 ): Sliced<ChangedRun> {
   const values =
     change.kind === 'values'
@@ -99,7 +103,7 @@ export async function rebuildChangedRun(
   builder: Builder,
   failed: Pick<FailedRun, 'values'> & { readonly run: Run<unknown> },
   report: Pick<PreventionView, 'property' | 'step' | 'time' | 'until'>,
-  change: Change,
+  change: CounterfactualChange,
   yieldToEventLoop: () => Promise<void>,
 ) {
   const { values, run } = failed;

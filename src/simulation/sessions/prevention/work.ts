@@ -10,7 +10,13 @@ import { namesOf } from '../../../engine/sim/names.ts';
 import { harms } from '../../../engine/sim/faults.ts';
 import type { Beyond, BrokenRun, NameOf, Remedy } from '../../catalog/kit/definition.ts';
 import type { JobProgress, Work } from '../job.ts';
-import { runWithChange, pastActions, type Builder, type Change, type ChangedRun } from './counterfactuals.ts';
+import {
+  runWithChange,
+  pastActions,
+  type Builder,
+  type CounterfactualChange,
+  type ChangedRun,
+} from './counterfactuals.ts';
 import type { Failing } from './failing.ts';
 import { remediesFor } from '../../catalog/kit/remedies.ts';
 import { nameScheduledAction, summarize, tellTried, verdictOf } from './report-text.ts';
@@ -78,7 +84,7 @@ export class PreventionWork implements Work {
   }
 
   private *tryRemedy(done: PastActions, { changes, label, what, why, reference }: Remedy): Sliced<void> {
-    const change: Change = { kind: 'values', values: { ...changes } };
+    const change: CounterfactualChange = { kind: 'values', values: { ...changes } };
     const changed = yield* this.tryTo(done, change);
     if (changed) this.remedies.push(this.counterfactual(change, changed, { label, what, why, reference }));
   }
@@ -87,7 +93,7 @@ export class PreventionWork implements Work {
   private *leaveOutEach(done: PastActions): Sliced<void> {
     for (const past of this.candidates.toReversed()) {
       if (this.steps >= BUDGET) return;
-      const change: Change = { kind: 'without', actions: [past.position] };
+      const change: CounterfactualChange = { kind: 'without', actions: [past.position] };
       const changed = yield* this.tryTo(done, change);
       this.tried++;
       if (changed && !changed.outcome.failure)
@@ -104,14 +110,14 @@ export class PreventionWork implements Work {
       faults.some(({ position }) => this.needed.has(position))
     )
       return;
-    const change: Change = { kind: 'without', actions: faults.map(({ position }) => position) };
+    const change: CounterfactualChange = { kind: 'without', actions: faults.map(({ position }) => position) };
     const changed = yield* this.tryTo(done, change);
     if (changed && !changed.outcome.failure)
       this.together = this.withoutActions(change, changed, `all ${faults.length} faults together`);
   }
 
   /** Repeats the run with a change. Returns undefined for values that don't go together. */
-  private *tryTo(done: PastActions, change: Change): Sliced<ChangedRun | undefined> {
+  private *tryTo(done: PastActions, change: CounterfactualChange): Sliced<ChangedRun | undefined> {
     try {
       const changed = yield* runWithChange(this.builder, this.failing, done, change);
       this.steps += changed.outcome.steps;
@@ -136,12 +142,12 @@ export class PreventionWork implements Work {
     );
   }
 
-  private withoutActions(change: Change, changed: ChangedRun, what: string): CounterfactualView {
+  private withoutActions(change: CounterfactualChange, changed: ChangedRun, what: string): CounterfactualView {
     return this.counterfactual(change, changed, { label: `without ${what}`, what, why: '', reference: null });
   }
 
   private counterfactual(
-    change: Change,
+    change: CounterfactualChange,
     { outcome, until }: ChangedRun,
     words: Pick<CounterfactualView, 'label' | 'what' | 'why' | 'reference'>,
   ): CounterfactualView {

@@ -5,21 +5,24 @@ import type { SimulationDefinition, Values } from '../../catalog/kit/definition.
 import { formatCount } from '../../catalog/kit/format.ts';
 import { WALK_LENGTH, type FoundViolation, type SearchEnd } from './task.ts';
 
-export interface SearchReport {
+export interface SessionSearchReport {
   readonly outcome: 'violated' | 'clear' | 'undecided';
   readonly headline: string;
   readonly details: readonly string[];
 }
 
 /** The properties that a search checks. */
-export interface Judged {
+export interface CheckedProperties {
   /** Properties that ordinary runs are checked for as well. */
   readonly watched: readonly Property[];
   /** Properties that only a search can check, because it knows everything that may follow. */
   readonly searched: readonly Property[];
 }
 
-export function judgedIn<Message>({ watched, search }: SimulationDefinition<Message>, values: Values): Judged {
+export function judgedIn<Message>(
+  { watched, search }: SimulationDefinition<Message>,
+  values: Values,
+): CheckedProperties {
   return { watched: watched(values), searched: search?.properties ?? [] };
 }
 
@@ -27,8 +30,8 @@ export function buildSearchReport(
   end: SearchEnd,
   order: SearchOrder,
   progress: SearchProgress,
-  judged: Judged,
-): SearchReport {
+  judged: CheckedProperties,
+): SessionSearchReport {
   switch (end.kind) {
     case 'violated':
       return {
@@ -70,7 +73,7 @@ const CUT_SHORT: Readonly<Record<(SearchEnd & { kind: 'cut short' })['by'], stri
 const NO_PROOF =
   'This proves nothing, because random walks can miss a violation. Try another seed, or search breadth first, which leaves nothing out.';
 
-function announce({ property, length }: FoundViolation, { watched, searched }: Judged): string {
+function announce({ property, length }: FoundViolation, { watched, searched }: CheckedProperties): string {
   const violated = [...watched, ...searched].find(({ id }) => id === property) ?? { title: property };
   return `${headlineOf(violated)} after ${steps(length)}.`;
 }
@@ -87,7 +90,7 @@ function brevityOf({ brevity, length, metAfter }: FoundViolation): string {
 }
 
 /** Explains why the opened run shows no violated property. */
-function visibilityOf({ property }: FoundViolation, { searched }: Judged): readonly string[] {
+function visibilityOf({ property }: FoundViolation, { searched }: CheckedProperties): readonly string[] {
   return searched.some(({ id }) => id === property)
     ? [
         'The run shows where it ends. It can’t show that nothing better could have followed. The search checked that by looking at everything that can.',

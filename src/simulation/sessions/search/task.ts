@@ -4,7 +4,7 @@
  */
 import type { SearchOrder, SearchProgress } from '../../../shared/contract/simulation/search.ts';
 import { BreadthFirst } from '../../../engine/check/search/breadth-first.ts';
-import type { Failure, Path, SearchProblem } from '../../../engine/check/search/goals.ts';
+import type { GoalFailure, Path, SearchProblem } from '../../../engine/check/search/goals.ts';
 import { minimize } from '../../../engine/check/search/minimize.ts';
 import { buildReplaySchedule } from '../../../engine/check/search/replay.ts';
 import type { Space } from '../../../engine/check/search/space.ts';
@@ -13,7 +13,7 @@ import type { Schedule } from '../../../engine/sim/schedule.ts';
 import type { SimulationDefinition, Values } from '../../catalog/kit/definition.ts';
 import { buildSystem, searchProblem } from '../../catalog/system.ts';
 
-export interface FoundViolation extends Failure {
+export interface FoundViolation extends GoalFailure {
   /** The schedule whose last action causes the violation. */
   readonly schedule: Schedule;
   readonly length: number;

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Change } from '../../../../src/authoring/check/gaps/change.ts';
+import type { CodeChange } from '../../../../src/authoring/check/gaps/change.ts';
 import { generateChanges } from '../../../../src/authoring/check/gaps/changes.ts';
 import { groupChanges } from '../../../../src/authoring/check/gaps/groups.ts';
 
@@ -31,7 +31,7 @@ describe('gaps that one new case would probably close', () => {
 
   it('are never in different files, or only within code that is still there', () => {
     const gap = (file: string, line: number, end: number) =>
-      ({ file, line, mistake: `${line}`, range: { start: 0, end } }) as Change;
+      ({ file, line, mistake: `${line}`, range: { start: 0, end } }) as CodeChange;
     const gaps = [gap('a', 2, 5), gap('a', 1, 9), gap('b', 1, 9)];
     assert.deepEqual(groupChanges(gaps), [[gaps[0]], [gaps[1]], [gaps[2]]]);
   });

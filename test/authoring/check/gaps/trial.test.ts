@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Trial } from '../../../../src/authoring/check/gaps/trial.ts';
+import { MutantTrial } from '../../../../src/authoring/check/gaps/trial.ts';
 import type { GradeRequest, Grader, Verdict } from '../../../../src/course/grader/verdict.ts';
 
 const verdict = (kind: string, ...cases: object[]): Verdict => ({ outcome: { kind }, cases });
@@ -16,7 +16,12 @@ async function trialWith(...verdicts: Verdict[]) {
       return answers.shift();
     },
   };
-  const trial = new Trial({ cases: ['a', 'b', 'c'], limits: { seconds: 1 } }, grader, 3, new AbortController().signal);
+  const trial = new MutantTrial(
+    { cases: ['a', 'b', 'c'], limits: { seconds: 1 } },
+    grader,
+    3,
+    new AbortController().signal,
+  );
   assert.equal(await trial.measure([]), null);
   return { run: () => trial.run([]), requests };
 }

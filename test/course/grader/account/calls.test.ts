@@ -4,7 +4,7 @@ import { evidenceOf } from '../../../../src/course/grader/account/account.ts';
 import { buildFailurePicture } from '../../../../src/course/grader/account/picture.ts';
 import { formatAccount } from '../../../../src/course/grader/account/text.ts';
 import { ExpectationError } from '../../../../src/course/grader/grading/failures.ts';
-import { Journal } from '../../../../src/course/grader/grading/journal.ts';
+import { EventJournal } from '../../../../src/course/grader/grading/journal.ts';
 import { LearnerError } from '../../../../src/course/grader/realm/learner-error.ts';
 import { CallbackRef, encode, ErrorValue } from '../../../../src/course/grader/realm/wire.ts';
 import { buildFailureSequence } from '../../../../webviews/exercise/failure-sequence.ts';
@@ -21,7 +21,7 @@ describe('the account of a test’s calls', () => {
   beforeEach(() => {
     lines = [];
     const callSites = () => lines.map((line) => ({ file: 'index.ts', line, column: 1 }));
-    journal = new Journal(() => 0, { isTracing: true, callSites });
+    journal = new EventJournal(() => 0, { isTracing: true, callSites });
   });
   const account = (...evidence) => accountOfJournal(journal, new ExpectationError('No.', { evidence }));
   const drawn = (of = account(), opened = []) =>
@@ -130,7 +130,7 @@ describe('the account of a test’s calls', () => {
 
   it("has each event's time, and says how much passes between them", () => {
     let now = 0;
-    journal = new Journal(() => now, { isTracing: false });
+    journal = new EventJournal(() => now, { isTracing: false });
     journal.note('A');
     now = 20;
     journal.note('B');
@@ -204,7 +204,7 @@ describe('the account of a test’s calls', () => {
   });
 
   it('takes no evidence from another run, and none that the test has made up', () => {
-    const other = new Journal(() => 0, { isTracing: false }).request('f', []);
+    const other = new EventJournal(() => 0, { isTracing: false }).request('f', []);
     const own = journal.request('f', []);
     assert.deepEqual(evidenceOf(account({ event: other, remark: 'A' }, { event: { ...own }, remark: 'B' })), []);
   });
@@ -220,7 +220,7 @@ describe('the account of a test’s calls', () => {
 
   it('gives a request with its response the time of the one that the remark is about', () => {
     let now = 20;
-    journal = new Journal(() => now, {});
+    journal = new EventJournal(() => now, {});
     const request = journal.request('call', []);
     now = 30;
     journal.respond(request, { error: 'broken' });
@@ -324,7 +324,7 @@ describe('the account of a test’s calls', () => {
 
   it('shows neither the objects nor the time of work that it leaves out', () => {
     let now = 0;
-    journal = new Journal(() => now, {});
+    journal = new EventJournal(() => now, {});
     journal.create('Breaker', []);
     journal.omit(() => [journal.create('Breaker', []), (now += 50)]);
     assert.deepEqual(sentences(), ['breaker = new Breaker()']);

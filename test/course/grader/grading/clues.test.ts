@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { findClues } from '../../../../src/course/grader/grading/clues.ts';
 import { ExpectationError, HangError } from '../../../../src/course/grader/grading/failures.ts';
-import { Entry } from '../../../../src/course/grader/grading/journal-entry.ts';
+import { JournalEvent } from '../../../../src/course/grader/grading/journal-entry.ts';
 import { LearnerError } from '../../../../src/course/grader/realm/learner-error.ts';
 
 const errorAt = (file, line, message = 'bug') => new LearnerError({ name: 'Error', message }, [{ file, line }]);
-const entry = (kind, name) => new Entry(Symbol(), kind, 0, 0, name);
+const entry = (kind, name) => new JournalEvent(Symbol(), kind, 0, 0, name);
 
 function examine(failure, { swallowed = [], thrown = [], entries = [], open = [] }) {
   return findClues(failure, {

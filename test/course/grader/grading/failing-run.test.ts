@@ -4,7 +4,7 @@ import type { SimulationOptions } from '../../../../src/course/grader/grading/ap
 import { FailingRun } from '../../../../src/course/grader/grading/failing-run.ts';
 import { ExpectationError } from '../../../../src/course/grader/grading/failures.ts';
 import { Tester } from '../../../../src/course/grader/grading/tester.ts';
-import { Sources } from '../../../../src/course/grader/job/sources.ts';
+import { LearnerSources } from '../../../../src/course/grader/job/sources.ts';
 import { sandbox } from '../realm-support.ts';
 
 const CODE = `export class A { constructor(c) { c.send(0, new Set([1])); } onMessage() {}
@@ -27,7 +27,7 @@ async function failing(
     if (counts.runs < rounds) for (const each of [{}, more]) t.simulate({ nodes: 1, process: 'A', until: 20, ...each });
     return failureOf(counts.runs++);
   };
-  const subject = { sources: new Sources([], [], 'index.ts'), words: {} };
+  const subject = { sources: new LearnerSources([], [], 'index.ts'), words: {} };
   return { realm, counts, run: new FailingRun(runCase, undefined, String, subject) };
 }
 

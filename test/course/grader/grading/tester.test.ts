@@ -4,7 +4,7 @@ import type { Grading, SearchedWorld, SearchOptions } from '../../../../src/cour
 import { SeededFailure, show, type ExpectationError } from '../../../../src/course/grader/grading/failures.ts';
 import { Disturber } from '../../../../src/course/grader/grading/pairs/disturber.ts';
 import { simulate } from '../../../../src/course/grader/grading/simulation.ts';
-import { shrinkPlan, type Plan } from '../../../../src/course/grader/grading/steps/plan.ts';
+import { shrinkPlan, type StepPlan } from '../../../../src/course/grader/grading/steps/plan.ts';
 import { Tester, type RunMode } from '../../../../src/course/grader/grading/tester.ts';
 import type { Realm } from '../../../../src/course/grader/realm/realm.ts';
 import { sandbox } from '../realm-support.ts';
@@ -299,7 +299,7 @@ describe('the tools of a test case', () => {
 
     it('shrink a number by bisection, after dropping the steps that are not needed', () => {
       const tried: number[] = [];
-      const failsFromThree = ({ steps }: Plan) => {
+      const failsFromThree = ({ steps }: StepPlan) => {
         tried.push(...steps.flat());
         return steps.some(([n]) => n >= 3);
       };
@@ -308,7 +308,7 @@ describe('the tools of a test case', () => {
     });
 
     it("don't try to lower a zero", () => {
-      const tried: Plan[] = [];
+      const tried: StepPlan[] = [];
       shrinkPlan({ setting: [0], steps: [[0]] }, (plan) => void tried.push(plan));
       assert.deepEqual(
         tried.flatMap(({ steps }) => steps),

@@ -3,10 +3,10 @@ import { ExpectationError } from '../../../../src/course/grader/grading/failures
 import { LearnerError } from '../../../../src/course/grader/realm/learner-error.ts';
 import { ErrorValue } from '../../../../src/course/grader/realm/wire.ts';
 import { describeFailure } from '../../../../src/course/grader/job/case-result.ts';
-import { Sources } from '../../../../src/course/grader/job/sources.ts';
+import { LearnerSources } from '../../../../src/course/grader/job/sources.ts';
 
 function messageFor(...lines: string[]): string {
-  const sources = new Sources([{ path: 'index.ts', text: lines.join('\n') }], [], 'index.ts');
+  const sources = new LearnerSources([{ path: 'index.ts', text: lines.join('\n') }], [], 'index.ts');
   return describeFailure(new ExpectationError('It opens.'), sources, undefined).message;
 }
 
@@ -14,7 +14,8 @@ describe('the line that threw', () => {
   function isAtFault(code: string, { name = 'Error', instanceOf = [], gaveUpIn } = {}) {
     const thrown = new ErrorValue({ name, message: 'no', stack: '', instanceOf });
     const error = Object.assign(new LearnerError(thrown, [{ file: 'index.ts', line: 1, column: 1 }]), { gaveUpIn });
-    return describeFailure(error, new Sources([{ path: 'index.ts', text: code }], [], 'index.ts'), 'f').isAtFault;
+    return describeFailure(error, new LearnerSources([{ path: 'index.ts', text: code }], [], 'index.ts'), 'f')
+      .isAtFault;
   }
 
   it('is at fault if nobody asked for the error', () => {

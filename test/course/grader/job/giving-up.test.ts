@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { explainGivingUp } from '../../../../src/course/grader/job/giving-up.ts';
-import { Sources } from '../../../../src/course/grader/job/sources.ts';
+import { LearnerSources } from '../../../../src/course/grader/job/sources.ts';
 
 /** The failed call is on the line with `ask()`. */
 function explain(lines, language = null) {
-  const sources = new Sources([{ path: 'a', text: lines.join('\n') }], [], 'a', language);
+  const sources = new LearnerSources([{ path: 'a', text: lines.join('\n') }], [], 'a', language);
   const line = lines.findIndex((text) => text.includes('ask()')) + 1;
   return explainGivingUp('placeOrder', line > 0 ? [{ file: 'a', line, column: 1 }] : [], sources);
 }

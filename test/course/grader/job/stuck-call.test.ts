@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { Sources } from '../../../../src/course/grader/job/sources.ts';
+import { LearnerSources } from '../../../../src/course/grader/job/sources.ts';
 import { describeStuckCall } from '../../../../src/course/grader/job/stuck-call.ts';
 
-const sources = new Sources([{ path: 'a', text: '  wait();' }], [], 'a');
+const sources = new LearnerSources([{ path: 'a', text: '  wait();' }], [], 'a');
 const at = (line) => ({ file: 'a', line, column: 9 });
 
 /** A stack is a list of lines, the innermost first. */

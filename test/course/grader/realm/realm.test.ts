@@ -5,7 +5,7 @@ import type { HostBridge } from '../../../../src/course/grader/realm/bridge.ts';
 import type { Machine } from '../../../../src/course/grader/realm/machine.ts';
 import { Realm } from '../../../../src/course/grader/realm/realm.ts';
 import type { Runtime } from '../../../../src/course/grader/realm/runtime.ts';
-import { Task } from '../../../../src/course/grader/realm/task.ts';
+import { LearnerCall } from '../../../../src/course/grader/realm/task.ts';
 import { TimeUp } from '../../../../src/course/grader/realm/time-up.ts';
 
 const STACK = '\n  at f (a.ts:2:3)\n  at a.ts:4:5';
@@ -305,7 +305,7 @@ describe('the watchers of pending calls', () => {
   });
 
   it('hear only the first result', () => {
-    const task = new Task();
+    const task = new LearnerCall();
     const heard = [];
     assert.equal(task.isAwaited, false);
     task.whenSettled(() => heard.push(task.settled));

@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { TimeUp } from '../../../../src/course/grader/realm/time-up.ts';
-import { Budget } from '../../../../src/course/grader/worker/budget.ts';
+import { JobBudget } from '../../../../src/course/grader/worker/budget.ts';
 
 describe("a worker's budget", () => {
   const [SECONDS, BYTES] = [2, 3 * 2 ** 20];
   let now: number;
   let onFull;
-  let budget: Budget;
+  let budget: JobBudget;
   beforeEach(() => {
     now = 500;
     mock.method(performance, 'now', () => now);
     onFull = mock.fn();
-    budget = new Budget({ seconds: SECONDS, memory: 3 }, onFull);
+    budget = new JobBudget({ seconds: SECONDS, memory: 3 }, onFull);
   });
   afterEach(() => mock.restoreAll());
 

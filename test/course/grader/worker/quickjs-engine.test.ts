@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { mock } from 'node:test';
 import { JSException, QuickJS } from 'quickjs-wasi';
-import { Budget } from '../../../../src/course/grader/worker/budget.ts';
+import { JobBudget } from '../../../../src/course/grader/worker/budget.ts';
 import { QuickJsEngine } from '../../../../src/course/grader/worker/quickjs-engine.ts';
 
 declare const WebAssembly: { compile(bytes: Uint8Array): Promise<object> };
@@ -17,7 +17,7 @@ const KEEPING = ['setTimer', 'callback', 'storeSet', 'storeSync', 'send', 'setTa
 describe('an instance of QuickJS', () => {
   const compiling = WebAssembly.compile(readFileSync(new URL(import.meta.resolve('quickjs-wasi/quickjs.wasm'))));
   async function start() {
-    const [wasm, budget] = [await compiling, new Budget({ seconds: 100, memory: 1 }, () => undefined)];
+    const [wasm, budget] = [await compiling, new JobBudget({ seconds: 100, memory: 1 }, () => undefined)];
     const guest = (await QuickJS.create({ wasm })).compile(GUEST, 'guest');
     const engine = await QuickJsEngine.create({ wasm, guest, modules: new Map(), locate: () => [] }, budget);
     const host = Object.fromEntries([...KEEPING, 'echo'].map((name) => [name, (value: unknown) => value]));

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { advance, makeMove, Round } from '../../../../src/course/interview/challenges/round.ts';
+import { advance, makeMove, ChallengeRound } from '../../../../src/course/interview/challenges/round.ts';
 import { viewOfChallenge } from '../../../../src/course/interview/challenges/view.ts';
 import { sampleDive } from '../../pack/deep-dives/sample.ts';
 import { agendaWith, NO_ROUND } from '../deep-dives/mocks.ts';
@@ -17,7 +17,7 @@ const mark = (...points: number[]) => ({ kind: 'mark', points });
 
 const play = (agenda, ...moves) =>
   moves.reduce(
-    (round, move) => v.parse(Round, advance(agenda, makeMove(agenda, round, move, ''))),
+    (round, move) => v.parse(ChallengeRound, advance(agenda, makeMove(agenda, round, move, ''))),
     advance(agenda, NO_ROUND),
   );
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
-import { advance, makeMove, Round } from '../../../../src/course/interview/challenges/round.ts';
+import { advance, makeMove, ChallengeRound } from '../../../../src/course/interview/challenges/round.ts';
 import { mistakesIn } from '../../../../src/course/interview/mistakes.ts';
 import { choice, DIVE, sampleDive } from '../../pack/deep-dives/sample.ts';
 import { agendaWith, historyAfter, NO_ROUND, playMock, probesIn } from './mocks.ts';
@@ -47,7 +47,7 @@ describe('a deep dive that the learner has had before', () => {
     const past = [{ panel: playMock(agendaWith([dive])) }];
     const started = advance(agendaWith([dive], { mistakes: mistakesIn(past) }), NO_ROUND);
     assert.deepEqual(started.open.state.solved, ['a', 'b', 'backlog']);
-    assert.deepEqual(v.parse(Round, started), started);
+    assert.deepEqual(v.parse(ChallengeRound, started), started);
   });
 });
 

@@ -1,7 +1,7 @@
 /** Plays the deep dives of whole mocks, and measures what repeats. */
 import type { Agenda } from '../../../../src/course/interview/challenges/agenda.ts';
-import { advance, makeMove, openDive, type Round } from '../../../../src/course/interview/challenges/round.ts';
-import { historyOf, type History } from '../../../../src/course/interview/deep-dives/history.ts';
+import { advance, makeMove, openDive, type ChallengeRound } from '../../../../src/course/interview/challenges/round.ts';
+import { historyOf, type DiveHistory } from '../../../../src/course/interview/deep-dives/history.ts';
 import { stepOf } from '../../../../src/course/interview/deep-dives/state.ts';
 import { roomIn } from '../../../../src/course/interview/stages/timetable.ts';
 import type { Dive } from '../../../../src/course/pack/deep-dives/dive.ts';
@@ -10,11 +10,11 @@ import { expertMove } from '../interviewee.ts';
 
 export const NO_CLAIMS = { roles: undefined, estimates: new Map() };
 
-export const NO_ROUND: Round = { design: '', challenges: [], dives: [] };
+export const NO_ROUND: ChallengeRound = { design: '', challenges: [], dives: [] };
 
 export function agendaWith(
   dives: readonly Dive[],
-  { history = [], ...changes }: Partial<Agenda> & { history?: History } = {},
+  { history = [], ...changes }: Partial<Agenda> & { history?: DiveHistory } = {},
 ): Agenda {
   const unused = { challenges: [], faced: [], seed: '', claimsIn: () => NO_CLAIMS };
   const agenda = { ...unused, dives, room: roomIn(undefined), mistakes: { dives: [], history }, ...changes };
@@ -23,7 +23,7 @@ export function agendaWith(
 }
 
 /** Plays a mock interview, skipping all challenges but the deep dives. */
-export function playMock(agenda: Agenda, moveAt = expertMove): Round {
+export function playMock(agenda: Agenda, moveAt = expertMove): ChallengeRound {
   let round = advance(agenda, NO_ROUND);
   while (round.open) {
     const open = openDive(agenda, round);
@@ -33,9 +33,9 @@ export function playMock(agenda: Agenda, moveAt = expertMove): Round {
   return round;
 }
 
-export const historyAfter = (panel: Round): History => historyOf([{ panel }]);
+export const historyAfter = (panel: ChallengeRound): DiveHistory => historyOf([{ panel }]);
 
-export const probesIn = (history: History): string[] =>
+export const probesIn = (history: DiveHistory): string[] =>
   history.flatMap(({ dive, answers }) => answers.map(({ probe }) => `${dive}/${probe}`));
 
 /** The share of the tenth mock's probes that came up in nine other scenarios, with whatever nouns and numbers. */
@@ -43,7 +43,7 @@ export function measureRepeatsInTenth(
   scenarios: readonly Pick<Agenda, 'dives' | 'challenges'>[],
   seed: string,
 ): number {
-  const mocks: History[] = [];
+  const mocks: DiveHistory[] = [];
   for (const index of shuffled(seed, scenarios.length).slice(0, 10)) {
     const { dives, challenges = [] } = scenarios[index]!;
     mocks.push(historyAfter(playMock(agendaWith(dives, { challenges, history: mocks.flat(), seed }))));

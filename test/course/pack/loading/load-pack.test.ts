@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { loadOwnSimulations, loadPack } from '../../../../src/course/pack/loading/load-pack.ts';
-import type { Entry } from '../../../../src/course/pack/files/files.ts';
+import type { FolderEntry } from '../../../../src/course/pack/files/files.ts';
 import { packOf } from '../loaded.ts';
 import {
   BUILT_IN,
@@ -181,11 +181,11 @@ describe('a fault in a pack', () => {
 
 describe("files that aren't regular files", () => {
   const files = memoryFiles(SAMPLE);
-  const problemsWith = async (list: (folder: string) => Promise<readonly Entry[]>) => {
+  const problemsWith = async (list: (folder: string) => Promise<readonly FolderEntry[]>) => {
     const { problems } = await loadPack({ ...files, list }, BUILT_IN, {});
     return problems.map(({ file, line, message }) => `${file}:${line} ${message}`).join('\n');
   };
-  const withImages = (...entries: Entry[]) =>
+  const withImages = (...entries: FolderEntry[]) =>
     problemsWith(async (folder) => [...(await files.list(folder)), ...(folder.endsWith('/images') ? entries : [])]);
 
   it('are refused if they lead out of the pack', async () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import { loadSearchEntries, type Entry } from '../../../../src/course/pack/search/entries.ts';
+import { loadSearchEntries, type SearchEntry } from '../../../../src/course/pack/search/entries.ts';
 import { SearchIndex } from '../../../../src/course/pack/search/search.ts';
 import { indexOf } from '../indexed.ts';
 import { packOf } from '../loaded.ts';
@@ -10,7 +10,7 @@ import { SYNONYMS } from '../../../../src/course/pack/search/synonyms.ts';
 import { SPOKEN } from '../../practice/spoken.ts';
 import { expectText } from '../../../harness/expected.ts';
 
-function entry(kind: Entry['kind'], title: string, text: string): Entry {
+function entry(kind: SearchEntry['kind'], title: string, text: string): SearchEntry {
   return { kind, packId: 'p', topicId: 't', topic: 'T', itemId: title, title, text };
 }
 

@@ -3,7 +3,7 @@ import { findCaveats } from '../../../../src/design/report/caveats.ts';
 import assert from 'node:assert/strict';
 import { planOf } from '../../../../src/design/run/plan.ts';
 import type { Design, RequestKind } from '../../../../src/design/run/design.ts';
-import type { Hop, RouteStep } from '../../../../src/design/run/routes.ts';
+import type { RouteHop, RouteStep } from '../../../../src/design/run/routes.ts';
 import { readDesign } from '../../../../src/design/drawing/reading/read-design.ts';
 import type { DesignReading, NumberReading, Reading } from '../../../../src/design/drawing/reading/reading.ts';
 import { formatPhrase, formatValue } from '../../../../src/design/drawing/reading/values.ts';
@@ -54,7 +54,7 @@ export function routesDescribed(input: string): readonly string[] {
   const { design } = reading;
   const { parts, requests } = planOf(design);
   const percent = (share: number): string => formatValue('callShare', Number(share.toPrecision(3)));
-  const hop = ({ to, waits }: Hop): string => `${design.boxes[to].id}${waits ? '' : ' (async)'}`;
+  const hop = ({ to, waits }: RouteHop): string => `${design.boxes[to].id}${waits ? '' : ' (async)'}`;
   const step = ({ options, only, onMiss, purpose }: RouteStep): string[] =>
     purpose === 'put' && onMiss
       ? []

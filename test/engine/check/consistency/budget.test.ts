@@ -4,7 +4,7 @@ import { GENEROUS } from '../../../../src/engine/check/consistency/meter.ts';
 import {
   registersByKey,
   type RegisterHistory,
-  type Value,
+  type RegisterValue,
 } from '../../../../src/engine/check/consistency/register-history.ts';
 import { checkSequentialRegisters } from '../../../../src/engine/check/consistency/sequential-registers.ts';
 import { checkSequential } from '../../../../src/engine/check/consistency/sequential.ts';
@@ -16,8 +16,10 @@ import { verifySequence } from './evidence.ts';
 import { CONSISTENCY_MODELS } from './hierarchy.ts';
 import { historyOf, stepOf } from './histories.ts';
 
-const write = (process: number, key: string, value: Value, id: number) => stepOf('write', key, value, process, 10 * id);
-const read = (process: number, key: string, value: Value, id: number) => stepOf('read', key, value, process, 10 * id);
+const write = (process: number, key: string, value: RegisterValue, id: number) =>
+  stepOf('write', key, value, process, 10 * id);
+const read = (process: number, key: string, value: RegisterValue, id: number) =>
+  stepOf('read', key, value, process, 10 * id);
 const anyQueue: AnyModel = queue;
 
 /** For each model below linearizability, from the strongest on: the kind of its verdict, with states or operations. */

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Choices, type Nogood } from '../../../../src/engine/check/consistency/choices.ts';
+import { SourceChoices, type Nogood } from '../../../../src/engine/check/consistency/choices.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
 import { many, product } from '../kit.ts';
@@ -39,7 +39,7 @@ describe('choices', () => {
 /** Searches with contradictions that are only revealed when a choice runs into them. */
 function search(sizes: readonly number[], wrong: readonly Nogood[], most = 1_000_000): number[] | undefined {
   let left = most;
-  const choices = new Choices(sizes, (moves) => {
+  const choices = new SourceChoices(sizes, (moves) => {
     left -= moves;
     if (left < 0) throw new Error('spent');
   });

@@ -5,7 +5,7 @@ import { GENEROUS } from '../../../../src/engine/check/consistency/meter.ts';
 import { registersByKey, type RegisterHistory } from '../../../../src/engine/check/consistency/register-history.ts';
 import { checkSequential } from '../../../../src/engine/check/consistency/sequential.ts';
 import { SESSION_GUARANTEES } from '../../../../src/engine/check/consistency/sessions.ts';
-import type { Consistency, Reason } from '../../../../src/engine/check/consistency/verdict.ts';
+import type { Consistency, ViolationReason } from '../../../../src/engine/check/consistency/verdict.ts';
 import { verifyOrders, verifyReason, type WeakModel } from './evidence.ts';
 import { textOf } from './histories.ts';
 import { isCausal, isPram, isSequential, keepsTo } from './oracles.ts';
@@ -49,7 +49,7 @@ function verify(model: Compared, history: RegisterHistory, verdict: Consistency)
 }
 
 /** The history without the outputs of operations that the reason doesn't mention. */
-function relaxed(history: RegisterHistory, { operations, pattern }: Reason): RegisterHistory {
+function relaxed(history: RegisterHistory, { operations, pattern }: ViolationReason): RegisterHistory {
   return history.map((operation, id) => {
     if (operations.includes(id) || (operation.input.op === 'write' && pattern !== 'no-order')) return operation;
     return { ...operation, output: undefined, returned: pattern === 'no-order' ? Infinity : operation.returned };

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import type { RegisterHistory, Value } from '../../../../src/engine/check/consistency/register-history.ts';
+import type { RegisterHistory, RegisterValue } from '../../../../src/engine/check/consistency/register-history.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { many } from '../kit.ts';
 import { compare, COMPARED } from './comparison.ts';
 import { allHistories, randomHistory } from './histories.ts';
 
-const REPEATED: readonly Value[] = [1, 2];
+const REPEATED: readonly RegisterValue[] = [1, 2];
 /** The least number of violations to expect from models that few small histories violate. */
 const MIN_VIOLATIONS: Readonly<Record<string, number>> = {
   'read-your-writes': 10,
@@ -35,12 +35,12 @@ describe('consistency models, against their definitions tried over every order',
   }
 });
 
-function* histories(most: number, values?: readonly Value[]): Generator<RegisterHistory> {
+function* histories(most: number, values?: readonly RegisterValue[]): Generator<RegisterHistory> {
   for (let operations = 1; operations <= most; operations++)
     yield* allHistories({ operations, processes: 3, ...(values && { values }) });
 }
 
-function sampled(label: string, values?: readonly Value[]): RegisterHistory[] {
+function sampled(label: string, values?: readonly RegisterValue[]): RegisterHistory[] {
   const space = { operations: 5, processes: 3, ...(values && { values }) };
   return many(400, (seed) => randomHistory(Random.fromSeed(seed).split(label), space));
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { ConsistencyModel } from '../../../../src/engine/check/consistency/check-model.ts';
 import { registersByKey, type RegisterHistory } from '../../../../src/engine/check/consistency/register-history.ts';
-import type { Edge, Orders, Reason } from '../../../../src/engine/check/consistency/verdict.ts';
+import type { OrderEdge, Orders, ViolationReason } from '../../../../src/engine/check/consistency/verdict.ts';
 import type { AnyHistory, AnyModel } from '../linearizability/notation.ts';
 import { inSession, Registers } from './oracles.ts';
 
@@ -101,7 +101,7 @@ function verifyVersions(facts: Facts, order: readonly number[], process: number,
 }
 
 /** Checks that the reason is a cycle of arrows, and that each of them follows from the history and the model. */
-export function verifyReason(history: RegisterHistory, model: WeakModel, reason: Reason): void {
+export function verifyReason(history: RegisterHistory, model: WeakModel, reason: ViolationReason): void {
   const { pattern, edges, support, operations, process } = reason;
   const arrows = [...edges, ...support];
   for (const { from, to, via = to } of arrows) for (const id of [from, to, via]) assert.ok(operations.includes(id));
@@ -117,8 +117,8 @@ export function verifyReason(history: RegisterHistory, model: WeakModel, reason:
 function verifyArrow(
   facts: Facts,
   model: WeakModel,
-  { from, to, kind, via }: Edge,
-  arrows: readonly Edge[],
+  { from, to, kind, via }: OrderEdge,
+  arrows: readonly OrderEdge[],
   process: number | undefined,
 ): void {
   const { history } = facts;

@@ -3,18 +3,18 @@ import type { Operation } from '../../../../src/engine/check/history.ts';
 import type {
   RegisterHistory,
   RegisterOperation,
-  Value,
+  RegisterValue,
 } from '../../../../src/engine/check/consistency/register-history.ts';
 import type { Random } from '../../../../src/engine/sim/random.ts';
 import { many, product } from '../kit.ts';
 
-export type Step = Operation<RegisterOperation, Value>;
+export type Step = Operation<RegisterOperation, RegisterValue>;
 
 /** A read or write that takes five units of time, or never returns. */
 export function stepOf(
   op: Kind['op'],
   key: string,
-  value: Value,
+  value: RegisterValue,
   process: number,
   invoked: number,
   isUnknown = false,
@@ -66,7 +66,7 @@ export interface Space {
   readonly operations: number;
   readonly processes: number;
   /** The values that writes choose from. If it's undefined, each write has a value of its own. */
-  readonly values?: readonly Value[];
+  readonly values?: readonly RegisterValue[];
 }
 
 /**

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { checkModel } from '../../../../src/engine/check/consistency/check-model.ts';
 import { GENEROUS } from '../../../../src/engine/check/consistency/meter.ts';
 import { SESSION_GUARANTEES } from '../../../../src/engine/check/consistency/sessions.ts';
-import type { Edge } from '../../../../src/engine/check/consistency/verdict.ts';
+import type { OrderEdge } from '../../../../src/engine/check/consistency/verdict.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
 import { examples } from '../../../harness/expected.ts';
@@ -47,7 +47,8 @@ function reasonOf(text: string): string {
   assert.ok(verdict.kind === 'violated');
   verifyReason(historyOf(lines), model, verdict.reason);
   const { pattern, message, process, operations, edges, support } = verdict.reason;
-  const arrow = ({ from, kind, to, via }: Edge) => `${from} ${kind} ${to}${via === undefined ? '' : ` via ${via}`}`;
+  const arrow = ({ from, kind, to, via }: OrderEdge) =>
+    `${from} ${kind} ${to}${via === undefined ? '' : ` via ${via}`}`;
   return [
     `${pattern}${process === undefined ? '' : ` of process ${process}`}: ${message}`,
     `operations: ${operations.join(', ')}`,

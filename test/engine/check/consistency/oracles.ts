@@ -1,6 +1,6 @@
 /** The definitions of the models, word for word, tried with every order. Slow, so only for a few operations. */
 import type { CausalVariant } from '../../../../src/engine/check/consistency/causal.ts';
-import type { RegisterHistory, Value } from '../../../../src/engine/check/consistency/register-history.ts';
+import type { RegisterHistory, RegisterValue } from '../../../../src/engine/check/consistency/register-history.ts';
 import type { SessionGuarantee } from '../../../../src/engine/check/consistency/sessions.ts';
 import type { History } from '../../../../src/engine/check/history.ts';
 import type { Model } from '../../../../src/engine/check/linearizability/model.ts';
@@ -71,7 +71,7 @@ export class Registers {
   }
 
   /** The value of a write; null if there is no write. */
-  valueOf(write: number | null | undefined): Value {
+  valueOf(write: number | null | undefined): RegisterValue {
     const input = typeof write === 'number' ? this.history[write]!.input : undefined;
     return input?.op === 'write' ? input.value : null;
   }

@@ -1,6 +1,6 @@
 /** Compares the checker with the oracle, and its evidence with the history. */
 import assert from 'node:assert/strict';
-import { checkLinearizability, type Conflict } from '../../../../src/engine/check/linearizability/check.ts';
+import { checkLinearizability, type UnexplainedWindow } from '../../../../src/engine/check/linearizability/check.ts';
 import type { AnyHistory, AnyModel } from './notation.ts';
 import { isLinearizable, reachableStates, verifyOrder } from './oracle.ts';
 
@@ -39,7 +39,11 @@ export const knownAt = (history: AnyHistory, time: number): AnyHistory =>
     .filter(({ invoked }) => invoked <= time)
     .map((each) => (each.returned > time ? { ...each, returned: Infinity, output: undefined } : each));
 
-function verifyConflict(model: AnyModel, history: AnyHistory, { part, from, until, operations, culprit }: Conflict) {
+function verifyConflict(
+  model: AnyModel,
+  history: AnyHistory,
+  { part, from, until, operations, culprit }: UnexplainedWindow,
+) {
   assert.ok(operations.includes(culprit));
   assert.equal(history[culprit]?.returned, until);
   const ofPart = history.filter(({ input }) => (model.partOf?.(input) ?? '') === part);

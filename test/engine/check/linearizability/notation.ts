@@ -1,6 +1,9 @@
 /** Operations on any object in short notation, and verdicts as a line of text. */
 import type { History, Operation } from '../../../../src/engine/check/history.ts';
-import { checkLinearizability, type Budget } from '../../../../src/engine/check/linearizability/check.ts';
+import {
+  checkLinearizability,
+  type LinearizabilityBudget,
+} from '../../../../src/engine/check/linearizability/check.ts';
 import type { Model } from '../../../../src/engine/check/linearizability/model.ts';
 
 export type AnyModel = Model<unknown, unknown, unknown>;
@@ -34,7 +37,7 @@ export function operationsOf(text: string): Operation<unknown, unknown>[] {
 }
 
 /** The kind of the verdict, or the anomaly with the operations that prove it. */
-export function verdictOf(model: AnyModel, history: AnyHistory, budget?: Budget): string {
+export function verdictOf(model: AnyModel, history: AnyHistory, budget?: LinearizabilityBudget): string {
   const verdict = checkLinearizability(model, history, budget);
   if (verdict.kind !== 'violated') return verdict.kind;
   return `${verdict.conflict.anomaly ?? 'violated'} ${verdict.conflict.operations.join(' ')}`;

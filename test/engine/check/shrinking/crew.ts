@@ -1,6 +1,6 @@
 /** Small systems that break a property under known conditions. */
-import type { Subject } from '../../../../src/engine/check/shrinking/failing-run.ts';
-import type { FailingRun } from '../../../../src/engine/check/shrinking/run-shrinker.ts';
+import type { ShrinkSubject } from '../../../../src/engine/check/shrinking/failing-run.ts';
+import type { FailingInput } from '../../../../src/engine/check/shrinking/run-shrinker.ts';
 import { chaosOf, drawRandomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import type { Context } from '../../../../src/engine/sim/process.ts';
 import type { Random } from '../../../../src/engine/sim/random.ts';
@@ -56,7 +56,7 @@ function shows({ lives, greetings, orders, cutFrom, slow, crew }: Bug, { nodes, 
   );
 }
 
-export function crewOf(bug: Bug): Subject<CrewParameters, string> {
+export function crewOf(bug: Bug): ShrinkSubject<CrewParameters, string> {
   return {
     build: ({ size, loss }): System<string> => ({
       nodes: many(size, (id) => ({ name: `h${id}`, kind: 'server', create: handOf })),
@@ -71,7 +71,7 @@ export function crewOf(bug: Bug): Subject<CrewParameters, string> {
 }
 
 /** A crew of five under rough faults, with orders in between. */
-export function drawRun(random: Random, seed: number): FailingRun<CrewParameters> {
+export function drawRun(random: Random, seed: number): FailingInput<CrewParameters> {
   const chaos = chaosOf('hostile', { nodes: [0, 1, 2, 3, 4], from: 50 * MILLISECOND, until: 3 * SECOND });
   const faults = drawRandomSchedule(random.split('faults'), chaos);
   const orders: Schedule = Array.from({ length: 10 }, (_, index) => ({

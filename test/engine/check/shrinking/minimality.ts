@@ -1,9 +1,9 @@
 /** Checks from outside what shrinking has left of a failing run. */
 import assert from 'node:assert/strict';
-import { judgeRun, type RunCase, type Subject } from '../../../../src/engine/check/shrinking/failing-run.ts';
+import { judgeRun, type RunCase, type ShrinkSubject } from '../../../../src/engine/check/shrinking/failing-run.ts';
 import { runPasses } from '../../../../src/engine/check/shrinking/run-passes.ts';
 import type { SmallerRun } from '../../../../src/engine/check/shrinking/run-shrinker.ts';
-import type { Script } from '../../../../src/engine/check/shrinking/script.ts';
+import type { ActionScript } from '../../../../src/engine/check/shrinking/script.ts';
 import type { Sliced } from '../../../../src/engine/check/shrinking/shrinker.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 
@@ -16,7 +16,7 @@ export function end<Result>(work: Sliced<Result>): Result {
 
 /** Checks that the shrunk run breaks the property at the given step when it is repeated. */
 export function assertFails<Parameters, Message>(
-  { build, monitor }: Subject<Parameters, Message>,
+  { build, monitor }: ShrinkSubject<Parameters, Message>,
   property: string,
   { parameters, seed, schedule, failure }: SmallerRun<Parameters>,
 ): void {
@@ -29,11 +29,11 @@ export function assertFails<Parameters, Message>(
 
 /** Checks that no proposal of a pass breaks the property, and neither does the run without any single item. */
 export function assertMinimal<Parameters, Message>(
-  subject: Subject<Parameters, Message>,
+  subject: ShrinkSubject<Parameters, Message>,
   property: string,
   { parameters, seed, schedule, failure }: SmallerRun<Parameters>,
 ): void {
-  const present: RunCase<Parameters> = { parameters, seed, script: schedule as Script, until: failure.at };
+  const present: RunCase<Parameters> = { parameters, seed, script: schedule as ActionScript, until: failure.at };
   const assertHolds = (simpler: RunCase<Parameters>) =>
     assert.equal(end(judgeRun(subject, simpler, property)), undefined, `this is simpler: ${JSON.stringify(simpler)}`);
   for (const { propose } of runPasses(subject)) for (const proposal of propose(present, failure)) assertHolds(proposal);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import type { Subject } from '../../../../src/engine/check/shrinking/failing-run.ts';
-import { RunShrinker, type FailingRun } from '../../../../src/engine/check/shrinking/run-shrinker.ts';
+import type { ShrinkSubject } from '../../../../src/engine/check/shrinking/failing-run.ts';
+import { RunShrinker, type FailingInput } from '../../../../src/engine/check/shrinking/run-shrinker.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND } from '../../../../src/engine/sim/time.ts';
@@ -21,7 +21,11 @@ function* failingRuns(count: number) {
   }
 }
 
-function shrunk<Parameters>(subject: Subject<Parameters, string>, run: FailingRun<Parameters>, budget?: number) {
+function shrunk<Parameters>(
+  subject: ShrinkSubject<Parameters, string>,
+  run: FailingInput<Parameters>,
+  budget?: number,
+) {
   const shrinker = new RunShrinker(subject, run, budget);
   const result = shrinker.run();
   assert.ok(result.kind === 'minimal' || result.kind === 'cut short', result.kind);
@@ -87,7 +91,7 @@ describe('a shrunk failing run', () => {
   it('has faults that are no stronger than necessary, and conditions that are as simple as possible', () => {
     type Conditions = CrewParameters & { readonly needed: boolean; readonly whim: boolean };
     const crew = crewOf({ lives: 0, greetings: 0, orders: 0, cutFrom: false, slow: false, crew: 1 });
-    const subject: Subject<Conditions, string> = {
+    const subject: ShrinkSubject<Conditions, string> = {
       build: crew.build,
       without: (parameters, node) => ({ ...parameters, ...crew.without!(parameters, node) }),
       *simpler(parameters) {

@@ -5,9 +5,9 @@ import type {
   MicroOperation,
   Transaction,
   TransactionHistory,
-  Value,
+  WrittenValue,
 } from '../../../../src/engine/check/transactions/history.ts';
-import type { Level } from '../../../../src/engine/check/transactions/levels.ts';
+import type { IsolationLevel } from '../../../../src/engine/check/transactions/levels.ts';
 import type { RegisterAssumption } from '../../../../src/engine/check/transactions/registers.ts';
 import type { Random } from '../../../../src/engine/sim/random.ts';
 import { product, without } from '../kit.ts';
@@ -41,7 +41,7 @@ export function compareWithOracles(history: TransactionHistory, registers: Regis
 /** Asserts that Adya's definitions give the same result by graphs and by executions. */
 export function compareOracles(history: TransactionHistory): void {
   const truth = levelsByDefinition(history);
-  const executions: [Level, boolean][] = [
+  const executions: [IsolationLevel, boolean][] = [
     ['serializable', isSerializable(history)],
     ['strong-session-serializable', isSerializable(history, 'process')],
     ['strict-serializable', isSerializable(history, 'real-time')],
@@ -99,7 +99,7 @@ function spoil(history: readonly Transaction[], kind: 'list' | 'register', rando
       const written = history
         .flatMap(({ operations }) => operations)
         .filter(({ op, key }) => op !== 'read' && key === operation.key)
-        .map(({ value }) => value as Value);
+        .map(({ value }) => value as WrittenValue);
       const values = random.chance(0.05) ? [...written, 99] : written;
       if (kind === 'register') return { ...operation, value: random.pick([null, ...values])! };
       const list = Array.from({ length: random.integer(4) }, () => random.pick(values));
@@ -141,7 +141,7 @@ function multisets<Item>(items: readonly Item[], size: number): Item[][] {
 /** Every history of transactions with these shapes, all of them concurrent. */
 function fillIn(
   shapes: readonly Shape[],
-  contents: (written: readonly Value[]) => readonly MicroOperation['value'][],
+  contents: (written: readonly WrittenValue[]) => readonly MicroOperation['value'][],
 ): TransactionHistory[] {
   let next = 1;
   const withValues = shapes.map((shape) =>
@@ -150,7 +150,7 @@ function fillIn(
   const writes = withValues.flat().filter(({ op }) => op !== 'read');
   const choicesFor = (operation: MicroOperation): MicroOperation[] => {
     if (operation.op !== 'read') return [operation];
-    const written = writes.filter(({ key }) => key === operation.key).map(({ value }) => value as Value);
+    const written = writes.filter(({ key }) => key === operation.key).map(({ value }) => value as WrittenValue);
     return contents(written).map((value) => ({ ...operation, value }));
   };
   return product(withValues.map((shape) => product(shape.map(choicesFor)))).map((lists) =>
@@ -159,6 +159,6 @@ function fillIn(
 }
 
 /** Every list of some of the values. */
-function arrangementsOf(values: readonly Value[]): Value[][] {
+function arrangementsOf(values: readonly WrittenValue[]): WrittenValue[][] {
   return [[], ...values.flatMap((value) => arrangementsOf(without(values, value)).map((rest) => [value, ...rest]))];
 }

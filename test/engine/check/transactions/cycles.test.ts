@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { Budget } from '../../../../src/engine/check/transactions/budget.ts';
+import { EdgeBudget } from '../../../../src/engine/check/transactions/budget.ts';
 import { findComponents } from '../../../../src/engine/check/transactions/components.ts';
-import { CycleSearch, type Link, type Sought } from '../../../../src/engine/check/transactions/cycles.ts';
+import { CycleSearch, type CycleLink, type Sought } from '../../../../src/engine/check/transactions/cycles.ts';
 import {
   GraphBuilder,
   NOWHERE,
@@ -9,7 +9,7 @@ import {
   RW,
   WR,
   WW,
-  type Graph,
+  type DependencyGraph,
   type Walk,
 } from '../../../../src/engine/check/transactions/graph.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
@@ -36,7 +36,7 @@ describe('the search for cycles', () => {
           assert.ok(
             new Set([...places].map((place) => place >> 1).filter((vertex) => vertex < graph.transactions)).size > 1,
           );
-        const search = new CycleSearch(graph, new Budget(1e6));
+        const search = new CycleSearch(graph, new EdgeBudget(1e6));
         const kinds: Kinds[] =
           walk.kinds === DATA ? [{ first: WR, rest: DATA }] : [DATA, ALL].map((rest) => ({ first: RW, rest }));
         for (const sought of kinds) {
@@ -63,7 +63,7 @@ describe('the search for cycles', () => {
     const graph = ring.build();
     const components = findComponents(graph, { kinds: WW, separated: false });
     const within = (budget: number, isCertain: boolean) =>
-      new CycleSearch(graph, new Budget(budget)).shortest(components, 0, { first: WW, rest: WW, isCertain });
+      new CycleSearch(graph, new EdgeBudget(budget)).shortest(components, 0, { first: WW, rest: WW, isCertain });
     const [poor, rich] = [within(5000, true), within(1e8, true)];
     assert.ok(poor.kind === 'found' && !poor.isShortest && poor.links.length === 1000);
     assert.deepEqual(within(5000, false), { kind: 'unfinished' });
@@ -79,13 +79,13 @@ describe('the search for cycles', () => {
     assert.deepEqual(findComponents(graph, { kinds: DATA, separated: false }).members, []);
     const components = findComponents(graph, { kinds: ALL, separated: true });
     const sought = { first: RW, rest: DATA, isCertain: false };
-    const result = new CycleSearch(graph, new Budget(1e7)).shortest(components, 0, sought);
+    const result = new CycleSearch(graph, new EdgeBudget(1e7)).shortest(components, 0, sought);
     assert.ok(result.kind === 'found' && result.links.length === size && result.isShortest);
   });
 });
 
 /** Draws a graph with a few transactions, and relays with edges of a single kind. */
-function randomGraph(random: Random): Graph {
+function randomGraph(random: Random): DependencyGraph {
   const transactions = random.between(2, 6);
   const graph = new GraphBuilder(transactions);
   const kinds = [WW, WR, RW, PROCESS] as const;
@@ -106,7 +106,7 @@ function randomGraph(random: Random): Graph {
 }
 
 /** The dependencies that edges and relays represent, including those of transactions on themselves. */
-function dependenciesOf({ transactions, first, target, kind }: Graph) {
+function dependenciesOf({ transactions, first, target, kind }: DependencyGraph) {
   const outOf = (vertex: number): number[] => [...target.subarray(first[vertex], first[vertex + 1])];
   const endsOf = (vertex: number): number[] => (vertex < transactions ? [vertex] : outOf(vertex).flatMap(endsOf));
   return Array.from({ length: transactions }, (_, from) => from).flatMap((from) =>
@@ -115,7 +115,7 @@ function dependenciesOf({ transactions, first, target, kind }: Graph) {
 }
 
 /** The length of the shortest closed walk that begins with one kind and continues with others. */
-function shortestOf(graph: Graph, walk: Walk, { first, rest }: Kinds): number {
+function shortestOf(graph: DependencyGraph, walk: Walk, { first, rest }: Kinds): number {
   const dependencies = dependenciesOf(graph).filter(({ from, to, kind }) => from !== to && (kind & walk.kinds) !== 0);
   const follows = (next: (typeof dependencies)[0], last: typeof next) =>
     next.from === last.to && !(walk.separated && last.kind === RW && next.kind === RW);
@@ -132,7 +132,7 @@ function shortestOf(graph: Graph, walk: Walk, { first, rest }: Kinds): number {
   return shortest;
 }
 
-function verifyComponents(graph: Graph, walk: Walk, of: Int32Array): void {
+function verifyComponents(graph: DependencyGraph, walk: Walk, of: Int32Array): void {
   const dependencies = dependenciesOf(graph).filter(({ kind }) => (kind & walk.kinds) !== 0);
   const next = (place: number): number[] =>
     dependencies
@@ -155,7 +155,7 @@ function verifyComponents(graph: Graph, walk: Walk, of: Int32Array): void {
   }
 }
 
-function verifyCycle(graph: Graph, walk: Walk, { first, rest }: Kinds, links: readonly Link[]): void {
+function verifyCycle(graph: DependencyGraph, walk: Walk, { first, rest }: Kinds, links: readonly CycleLink[]): void {
   const dependencies = dependenciesOf(graph);
   links.forEach(({ from, to, kind }, i) => {
     const following = links[(i + 1) % links.length]!;

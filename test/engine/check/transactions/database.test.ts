@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict';
 import type { AnomalyName } from '../../../../src/engine/check/transactions/anomalies.ts';
 import { checkTransactions } from '../../../../src/engine/check/transactions/check.ts';
-import { isAtLeast, LEVEL_NAMES, type Level } from '../../../../src/engine/check/transactions/levels.ts';
+import { isAtLeast, LEVEL_NAMES, type IsolationLevel } from '../../../../src/engine/check/transactions/levels.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { simulate, type DatabaseName } from './database.ts';
 
 /** The guarantees of each database, and the anomalies that must show up sooner or later. */
-const KEPT: Record<DatabaseName, { readonly levels: readonly Level[]; readonly shows: readonly AnomalyName[] }> = {
+const KEPT: Record<
+  DatabaseName,
+  { readonly levels: readonly IsolationLevel[]; readonly shows: readonly AnomalyName[] }
+> = {
   serial: { levels: ['strict-serializable'], shows: [] },
   'serial with stale reads': { levels: ['serializable', 'strong-read-committed'], shows: ['G-single-process'] },
   'snapshot isolation': { levels: ['strong-snapshot-isolation'], shows: ['write-skew', 'G2-item'] },

@@ -1,8 +1,13 @@
 /** Small databases in memory that keep to an isolation level, or fail to, and clients that use them concurrently. */
-import type { Key, MicroOperation, Transaction, Value } from '../../../../src/engine/check/transactions/history.ts';
+import type {
+  Key,
+  MicroOperation,
+  Transaction,
+  WrittenValue,
+} from '../../../../src/engine/check/transactions/history.ts';
 import type { Random } from '../../../../src/engine/sim/random.ts';
 
-type Content = Value | null | readonly Value[];
+type Content = WrittenValue | null | readonly WrittenValue[];
 
 /** The operations of a single transaction. */
 interface Session {
@@ -80,7 +85,7 @@ export type DatabaseName = keyof typeof DATABASES;
 
 function applied(content: Content, operation: MicroOperation): Content {
   if (operation.op === 'append')
-    return [...(Array.isArray(content) ? (content as readonly Value[]) : []), operation.value];
+    return [...(Array.isArray(content) ? (content as readonly WrittenValue[]) : []), operation.value];
   return operation.op === 'write' ? operation.value : content;
 }
 
@@ -149,7 +154,7 @@ function dirtyDatabase(hasLocks: boolean): Database {
             state.set(
               key,
               Array.isArray(content)
-                ? (content as readonly Value[]).filter((value) => value !== operation.value)
+                ? (content as readonly WrittenValue[]).filter((value) => value !== operation.value)
                 : before,
             );
           }

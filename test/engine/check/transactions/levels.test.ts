@@ -6,11 +6,11 @@ import {
   LEVELS,
   RULED_OUT_BY,
   strongestOf,
-  type Level,
+  type IsolationLevel,
 } from '../../../../src/engine/check/transactions/levels.ts';
 
 /** The weakest levels that each anomaly rules out. */
-const WEAKEST: Record<AnomalyName, readonly Level[]> = {
+const WEAKEST: Record<AnomalyName, readonly IsolationLevel[]> = {
   'garbage-read': ['read-uncommitted'],
   'duplicate-elements': ['read-uncommitted'],
   'cyclic-versions': ['read-uncommitted'],

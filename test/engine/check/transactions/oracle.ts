@@ -6,14 +6,14 @@ import type {
   Key,
   MicroOperation,
   TransactionHistory,
-  Value,
+  WrittenValue,
 } from '../../../../src/engine/check/transactions/history.ts';
 import type { RegisterAssumption } from '../../../../src/engine/check/transactions/registers.ts';
-import type { Level } from '../../../../src/engine/check/transactions/levels.ts';
+import type { IsolationLevel } from '../../../../src/engine/check/transactions/levels.ts';
 import { permutations } from '../kit.ts';
 import { valuesOf } from './witnesses.ts';
 
-type Content = Value | null | readonly Value[];
+type Content = WrittenValue | null | readonly WrittenValue[];
 type Order = 'none' | 'process' | 'real-time';
 
 interface Edge {
@@ -30,8 +30,8 @@ interface Edge {
 export function levelsByDefinition(
   history: TransactionHistory,
   registers: RegisterAssumption = 'none',
-): ReadonlySet<Level> {
-  const levels = new Set<Level>();
+): ReadonlySet<IsolationLevel> {
+  const levels = new Set<IsolationLevel>();
   const orders = { process: constraintsOf(history, 'process'), both: constraintsOf(history, 'real-time') };
   const forward = { none: [], sequential: orders.process, linearizable: orders.both }[registers];
   for (const committed of commitments(history)) {
@@ -69,11 +69,11 @@ export function levelsByDefinition(
 }
 
 function judge(
-  levels: Set<Level>,
+  levels: Set<IsolationLevel>,
   edges: readonly Edge[],
   isInternallyConsistent: boolean,
   order: readonly Edge[],
-  [reads, snapshots, serial]: readonly [Level, Level, Level],
+  [reads, snapshots, serial]: readonly [IsolationLevel, IsolationLevel, IsolationLevel],
 ): void {
   const all = [...edges, ...order];
   const vertices = [...new Set(all.flatMap(({ from, to }) => [from, to]))];
@@ -257,7 +257,7 @@ function serializationGraph(
       }
       if (value === undefined) continue;
       const later = history[id]!.operations.slice(index).filter((each) => each.op !== 'read' && each.key === key);
-      if (later.some((write) => valuesOf(operation).includes(write.value as Value))) return undefined;
+      if (later.some((write) => valuesOf(operation).includes(write.value as WrittenValue))) return undefined;
       if (view.has(key) && !sameContent(view.get(key)!, value)) isInternallyConsistent = false;
       if (written.has(key)) {
         if (Array.isArray(value) && !isPrefix(value, listOf(versions.get(key)?.at(-1)?.content ?? null)))
@@ -291,7 +291,7 @@ function goForward(history: TransactionHistory, order: readonly number[], constr
       ...external.map(({ value }) => value).filter((value) => value !== undefined && value !== finalOf(id)),
       finalOf(id),
     ];
-    return values.map((value) => installed.indexOf(value as Value)).filter((index) => index >= 0);
+    return values.map((value) => installed.indexOf(value as WrittenValue)).filter((index) => index >= 0);
   };
   const isOfRegister = ({ op, value }: MicroOperation) => op === 'write' || (op === 'read' && !Array.isArray(value));
   const keys = new Set(history.flatMap(({ operations }) => operations.filter(isOfRegister).map(({ key }) => key)));
@@ -328,8 +328,8 @@ function sameContent(one: Content, other: Content): boolean {
   return a.length === b.length && isPrefix(a, b);
 }
 
-function listOf(content: Content): readonly Value[] {
-  return Array.isArray(content) ? (content as readonly Value[]) : [];
+function listOf(content: Content): readonly WrittenValue[] {
+  return Array.isArray(content) ? (content as readonly WrittenValue[]) : [];
 }
 
 function isPrefix(values: readonly unknown[], list: readonly unknown[]): boolean {

@@ -4,7 +4,7 @@ import { GraphBuilder } from '../../../../src/engine/check/transactions/graph.ts
 import type { Transaction } from '../../../../src/engine/check/transactions/history.ts';
 import { CommitStatuses } from '../../../../src/engine/check/transactions/commit-statuses.ts';
 import { rankSpans, spanOf } from '../../../../src/engine/check/transactions/version-times.ts';
-import type { Version } from '../../../../src/engine/check/transactions/versions.ts';
+import type { KeyVersion } from '../../../../src/engine/check/transactions/versions.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
 
@@ -14,7 +14,7 @@ describe("ranks of a register's versions in time", () => {
     for (let seed = 1; seed <= seeds(3000); seed++) {
       const random = Random.fromSeed(seed);
       const history: Transaction[] = [];
-      const versions = Array.from({ length: random.between(2, 5) }, (_, value): Version => {
+      const versions = Array.from({ length: random.between(2, 5) }, (_, value): KeyVersion => {
         const around = random.integer(20);
         const readers = Array.from({ length: random.between(1, 2) }, () => {
           const invoked = around + random.integer(8);

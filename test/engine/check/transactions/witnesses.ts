@@ -1,7 +1,11 @@
 /** Checks that the evidence for an anomaly proves it. */
 import assert from 'node:assert/strict';
 import type { Anomaly, Dependency } from '../../../../src/engine/check/transactions/anomalies.ts';
-import type { MicroOperation, TransactionHistory, Value } from '../../../../src/engine/check/transactions/history.ts';
+import type {
+  MicroOperation,
+  TransactionHistory,
+  WrittenValue,
+} from '../../../../src/engine/check/transactions/history.ts';
 
 export function verifyWitness(history: TransactionHistory, anomaly: Anomaly): void {
   const { name, transactions, dependencies, assumed, meaning } = anomaly;
@@ -49,11 +53,11 @@ function verifyDependency(history: TransactionHistory, { kind, from, to, evidenc
   assert.ok(before && after && before.key === evidence.key && after.key === evidence.key, meaning);
   assert.deepEqual(evidence.values, [before.value ?? null, after.value ?? null]);
   assert.equal(kind, `${before.op === 'read' ? 'r' : 'w'}${after.op === 'read' ? 'r' : 'w'}`, meaning);
-  if (kind === 'wr') assert.ok(valuesOf(after).includes(before.value as Value), meaning);
-  if (kind === 'rw') assert.ok(!valuesOf(before).includes(after.value as Value), meaning);
+  if (kind === 'wr') assert.ok(valuesOf(after).includes(before.value as WrittenValue), meaning);
+  if (kind === 'rw') assert.ok(!valuesOf(before).includes(after.value as WrittenValue), meaning);
 }
 
-export function valuesOf({ value }: MicroOperation): readonly Value[] {
-  if (Array.isArray(value)) return value as readonly Value[];
-  return value === undefined || value === null ? [] : [value as Value];
+export function valuesOf({ value }: MicroOperation): readonly WrittenValue[] {
+  if (Array.isArray(value)) return value as readonly WrittenValue[];
+  return value === undefined || value === null ? [] : [value as WrittenValue];
 }

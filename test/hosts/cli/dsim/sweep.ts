@@ -1,4 +1,4 @@
-import type { Report } from '../../../../src/hosts/cli/dsim/outcome.ts';
+import type { ShardReport } from '../../../../src/hosts/cli/dsim/outcome.ts';
 
 const upTo = (length: number): number[] => Array.from({ length }, (_, index) => index + 1);
 
@@ -6,7 +6,7 @@ const upTo = (length: number): number[] => Array.from({ length }, (_, index) => 
  * The results of a sweep in which each seed fails, or is undecided, for a reason of its own. Its scenario names `field`,
  * and its nodes show only `term`.
  */
-export function sweepReport({ points = 1, seeds = 1, fails = true, field = 'term' }): Report {
+export function sweepReport({ points = 1, seeds = 1, fails = true, field = 'term' }): ShardReport {
   const failure = { step: 1, time: 5_000, kind: 'claim', why: 'It happened.', seen: 'n1 is crashed', claim: 0 };
   const trials = upTo(seeds).map((seed) => ({
     seed,

@@ -3,7 +3,7 @@ import { scenarioWorker } from '../../../../scripts/lib/scenario-worker.ts';
 import { createPool } from '../../../../src/simulation/workers/worker-pool.ts';
 import type { Catalog } from '../../../../src/hosts/vscode/course/catalog.ts';
 import { designPanel } from '../../../../src/hosts/vscode/designs/panel.ts';
-import type { Found } from '../../../../src/hosts/vscode/panels/simulation/subject.ts';
+import type { SearchFinding } from '../../../../src/hosts/vscode/panels/simulation/subject.ts';
 import { createFake, Range } from '../fake.ts';
 
 class WorkspaceEdit {
@@ -21,7 +21,7 @@ export class Desk {
   readonly document;
   /** The lines that each edit has written. */
   readonly written: string[] = [];
-  readonly runs: Found[] = [];
+  readonly runs: SearchFinding[] = [];
   readonly lessons: string[] = [];
   text: string;
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Edit } from '../../../../src/shared/contract/design/design.ts';
+import type { DesignEdit } from '../../../../src/shared/contract/design/design.ts';
 import { readDesign } from '../../../../src/design/drawing/reading/read-design.ts';
 import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
 import { viewOfReading } from '../../../../src/design/drawing/board/view.ts';
@@ -9,7 +9,7 @@ const SHOP = 'flowchart LR\n  users --> api[Service]\n';
 describe('the design panel', () => {
   it('begins only a blank drawing, and numbers boxes of the same kind', () => {
     assert.equal(applyEdit(SHOP, { action: 'begin' }), SHOP);
-    const add: Edit = { action: 'add', kind: 'service' };
+    const add: DesignEdit = { action: 'add', kind: 'service' };
     const { boxes } = readDesign(applyEdit(applyEdit(SHOP, add), add));
     assert.deepEqual(
       boxes.map(({ label }) => label),

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Edit } from '../../../../src/shared/contract/design/design.ts';
+import type { DesignEdit } from '../../../../src/shared/contract/design/design.ts';
 import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
 import { FollowedDrawing } from '../../../../src/hosts/vscode/designs/followed.ts';
 import { Desk } from './desk.ts';
@@ -17,7 +17,7 @@ describe('a drawing that a panel follows', () => {
     followed = await FollowedDrawing.open(desk.fake.vscode, { file: desk.document.uri.toString(), index });
     return desk;
   }
-  const apply = (edit: Edit): Promise<void> => followed.edit((text) => applyEdit(text, edit));
+  const apply = (edit: DesignEdit): Promise<void> => followed.edit((text) => applyEdit(text, edit));
 
   it('stays the same when flowcharts come and go above it', async () => {
     const desk = await follow('notes.md', fenced(SHOP));

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
-import { Edit } from '../../../../src/shared/contract/design/design.ts';
+import { DesignEdit } from '../../../../src/shared/contract/design/design.ts';
 import { UserError } from '../../../../src/shared/util/user-error.ts';
 import { parseBoard } from '../../../../src/design/drawing/board/board.ts';
 import { readDesign } from '../../../../src/design/drawing/reading/read-design.ts';
@@ -12,7 +12,7 @@ examples(new URL('./examples/whiteboard.txt', import.meta.url), async (input) =>
   const [drawing, ...edits] = input.split(/^(?=\{)/m);
   let text = drawing;
   try {
-    for (const edit of edits) text = applyEdit(text, v.parse(Edit, JSON.parse(edit)));
+    for (const edit of edits) text = applyEdit(text, v.parse(DesignEdit, JSON.parse(edit)));
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return `refused: ${error.message}`;

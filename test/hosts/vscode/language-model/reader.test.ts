@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { ownSystem } from '../../../../src/course/interview/own-system.ts';
-import type { Review } from '../../../../src/course/interview/review.ts';
+import type { ModelReview } from '../../../../src/course/interview/review.ts';
 import { LanguageModels } from '../../../../src/hosts/vscode/language-model/language-models.ts';
 import { Reader } from '../../../../src/hosts/vscode/language-model/reader.ts';
 import { until } from '../../../harness/until.ts';
@@ -24,7 +24,7 @@ async function reviewed(...replies: (string | Error)[]) {
   const lent = new LanguageModels(vscode, createMemento());
   await lent.listed();
   const reader = new Reader(vscode, lent, () => undefined);
-  let review: Review | undefined;
+  let review: ModelReview | undefined;
   reader.read('stand-in', { answers, level: null, topics: [] }, async (found) => void (review = found));
   const { problem } = await until(() => !reader.state.isReading && reader.state, 'the model has read it');
   return { asked, result: problem ?? review?.points.flat().map(({ verdict }) => verdict) };

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import * as v from 'valibot';
 import {
-  Change,
+  ValueChange,
   applyChange,
   computeChange,
   shareUnchanged,
@@ -16,7 +16,7 @@ describe('the change from one state to the next', () => {
     fc.assert(
       fc.property(sent, sent, (before, after) => {
         const change = computeChange(before, after);
-        assert.deepEqual(applyChange(before, v.parse(v.nullable(Change), asSent(change))), after);
+        assert.deepEqual(applyChange(before, v.parse(v.nullable(ValueChange), asSent(change))), after);
       }),
       {
         examples: [
@@ -41,7 +41,7 @@ describe('the change from one state to the next', () => {
       { parts: [], names: 'a' },
     ];
     assert.deepEqual(
-      malformed.filter((each) => v.is(Change, each)),
+      malformed.filter((each) => v.is(ValueChange, each)),
       [],
     );
   });
@@ -77,7 +77,7 @@ describe('the change from one state to the next', () => {
   });
 
   it('can be sent if a field becomes undefined', () => {
-    const change = v.parse(Change, asSent(computeChange({ a: 1, b: 2 }, { a: undefined, b: 2 })));
+    const change = v.parse(ValueChange, asSent(computeChange({ a: 1, b: 2 }, { a: undefined, b: 2 })));
     assert.deepEqual(applyChange({ a: 1, b: 2 }, change), { b: 2 });
   });
 

@@ -4,14 +4,14 @@ import {
   canReachQuorum,
   largestReach,
   findSmallestRepairs,
-  type Condition,
+  type NodeCondition,
   type Ensemble,
   type Repair,
 } from '../../../../src/simulation/catalog/kit/quorum-reach.ts';
 import { seeds } from '../../../harness/seeds.ts';
 
 interface State {
-  readonly conditions: readonly Condition[];
+  readonly conditions: readonly NodeCondition[];
   /** Whether each link is cut, at the index `from * size + to`. */
   readonly cuts: readonly boolean[];
 }
@@ -83,7 +83,7 @@ function findFewestRepairs(state: State, leaders: readonly number[]): number | u
 
 const stateOf = (size: number) =>
   fc.record({
-    conditions: fc.array(fc.constantFrom<Condition>('up', 'up', 'crashed', 'paused', 'lost'), {
+    conditions: fc.array(fc.constantFrom<NodeCondition>('up', 'up', 'crashed', 'paused', 'lost'), {
       minLength: size,
       maxLength: size,
     }),
@@ -147,7 +147,7 @@ describe('reaching a quorum', () => {
     const size = 50;
     // 24 of the 26 required nodes are up. The cheapest of the others are crashed, and the last ones are cut off as
     // well.
-    const conditions = Array.from({ length: size }, (_, node): Condition => (node < 24 ? 'up' : 'crashed'));
+    const conditions = Array.from({ length: size }, (_, node): NodeCondition => (node < 24 ? 'up' : 'crashed'));
     const state: State = {
       conditions,
       cuts: Array.from({ length: size * size }, (_, link) => link % size >= 40 || link / size >= 40),

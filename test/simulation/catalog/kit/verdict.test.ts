@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Operation } from '../../../../src/engine/check/history.ts';
-import type { RegisterOperation, Value } from '../../../../src/engine/check/consistency/register-history.ts';
+import type { RegisterOperation, RegisterValue } from '../../../../src/engine/check/consistency/register-history.ts';
 import { judgeRegisterHistory } from '../../../../src/simulation/catalog/kit/verdict.ts';
 
 /**
@@ -9,7 +9,7 @@ import { judgeRegisterHistory } from '../../../../src/simulation/catalog/kit/ver
  */
 function verdictOn(...clients: string[]) {
   const history = clients.flatMap((line, process) =>
-    line.split(', ').flatMap((text, index): Operation<RegisterOperation, Value>[] => {
+    line.split(', ').flatMap((text, index): Operation<RegisterOperation, RegisterValue>[] => {
       const [op, key = '', value] = text.split(' ');
       if (op === '') return [];
       const given = value === '-' ? null : Number(value);
@@ -62,21 +62,25 @@ describe("the verdict on the clients' observations", () => {
   });
 
   it('shows what had happened before a late read, and which value came from nowhere', () => {
-    const read = (process: number, output: Value, invoked: number): Operation<RegisterOperation, Value> => ({
+    const read = (
+      process: number,
+      output: RegisterValue,
+      invoked: number,
+    ): Operation<RegisterOperation, RegisterValue> => ({
       process,
       input: { op: 'read', key: 'x' },
       invoked,
       returned: invoked + 5,
       output,
     });
-    const write: Operation<RegisterOperation, Value> = {
+    const write: Operation<RegisterOperation, RegisterValue> = {
       process: 0,
       input: { op: 'write', key: 'x', value: 1 },
       invoked: 0,
       returned: 100,
       output: undefined,
     };
-    const summaryOf = (...reads: Operation<RegisterOperation, Value>[]): string | undefined => {
+    const summaryOf = (...reads: Operation<RegisterOperation, RegisterValue>[]): string | undefined => {
       const history = [write, ...reads];
       return judgeRegisterHistory(history, (id) => `c${history[id]!.process + 1}`)?.summary;
     };

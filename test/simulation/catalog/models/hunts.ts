@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import type { ExaminationResult } from '../../../engine/check/examine.ts';
 import type { Monitor, Violation } from '../../../../src/engine/check/monitor.ts';
 import { BreadthFirst, type SearchResult } from '../../../../src/engine/check/search/breadth-first.ts';
-import type { Failure, Path, SearchProblem } from '../../../../src/engine/check/search/goals.ts';
+import type { GoalFailure, Path, SearchProblem } from '../../../../src/engine/check/search/goals.ts';
 import { minimize } from '../../../../src/engine/check/search/minimize.ts';
 import type { SearchModel } from '../../../../src/engine/check/search/model.ts';
 import { buildReplaySchedule } from '../../../../src/engine/check/search/replay.ts';
 import type { Space } from '../../../../src/engine/check/search/space.ts';
-import { Walk, type WalkOptions } from '../../../../src/engine/check/search/walk.ts';
+import { Walk, type RandomWalkOptions } from '../../../../src/engine/check/search/walk.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import { MILLISECOND } from '../../../../src/engine/sim/time.ts';
 
@@ -26,7 +26,7 @@ export interface Mutant<Message> {
   /** The search that finds the bug, or undefined if no search can detect it. */
   readonly searched: SearchProblem<Message> | undefined;
   /** Options for the random walk, if the usual ones don't find the bug. */
-  readonly walk?: Partial<WalkOptions>;
+  readonly walk?: Partial<RandomWalkOptions>;
   /** Whether the monitor remembers more than a world shows, so it may find another of the properties earlier. */
   readonly remembers?: boolean;
   /** Methods that need more patience for this bug than a normal run of the tests has. */
@@ -101,7 +101,7 @@ export function assertReplays<Message>(
   { name, searched, monitor, breaks, remembers }: Mutant<Message>,
   space: Space<Message>,
   path: Path,
-  { property, message }: Failure,
+  { property, message }: GoalFailure,
 ): void {
   const { model, goals } = searched!;
   if (!goals.invariants?.some(({ id }) => id === property)) return;

@@ -1,5 +1,5 @@
 /** The parts of a campaign: runs that are drawn from a seed, examined, and tried with planted bugs. */
-import type { Goal } from '../../../../src/engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../src/engine/check/liveness.ts';
 import type { Monitor } from '../../../../src/engine/check/monitor.ts';
 import { chaosOf, FAULT_LEVELS, drawRandomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import type { Random } from '../../../../src/engine/sim/random.ts';
@@ -14,7 +14,7 @@ interface Trial<Message> {
   readonly system: System<Message>;
   readonly schedule: Schedule;
   readonly safety?: () => Monitor<Message>;
-  readonly goal?: Goal<Message>;
+  readonly goal?: LivenessGoal<Message>;
 }
 
 /** Examines the trial of a seed, until it reaches its goal or the time after the faults is up. */

@@ -5,18 +5,18 @@ import {
   formatQuantity,
   formatTolerance,
   isWithin,
-  type Claim,
+  type PublishedClaim,
 } from '../../../../src/simulation/measurement/published/claim.ts';
 
-const relative: Claim = { kind: 'relative', value: 200, tolerance: 0.03, stated: true };
-const absolute: Claim = { kind: 'absolute', value: 150, tolerance: 10, stated: false };
-const magnitude: Claim = { kind: 'magnitude', value: 100, stated: true };
-const range: Claim = { kind: 'range', minimum: 0.15, maximum: 0.2, stated: true };
-const above: Claim = { kind: 'above', bound: 10_000, stated: true };
-const below: Claim = { kind: 'below', bound: 0.05, stated: true };
+const relative: PublishedClaim = { kind: 'relative', value: 200, tolerance: 0.03, stated: true };
+const absolute: PublishedClaim = { kind: 'absolute', value: 150, tolerance: 10, stated: false };
+const magnitude: PublishedClaim = { kind: 'magnitude', value: 100, stated: true };
+const range: PublishedClaim = { kind: 'range', minimum: 0.15, maximum: 0.2, stated: true };
+const above: PublishedClaim = { kind: 'above', bound: 10_000, stated: true };
+const below: PublishedClaim = { kind: 'below', bound: 0.05, stated: true };
 
 describe('a claim', () => {
-  const cases: readonly (readonly [Claim, within: readonly number[], outside: readonly number[]])[] = [
+  const cases: readonly (readonly [PublishedClaim, within: readonly number[], outside: readonly number[]])[] = [
     [relative, [194, 200, 206], [193.9, 206.1]],
     [absolute, [140, 160], [139, 161]],
     [magnitude, [32, 100, 316], [31, 317]],

@@ -16,7 +16,7 @@ import {
   countRows,
   describeSample,
   resultOf,
-  type Results,
+  type PublishedResults,
 } from '../../../../src/simulation/measurement/published/results.ts';
 import { storedResults } from '../../../../src/simulation/measurement/published/stored.ts';
 import { tables } from '../../../../src/simulation/measurement/published/tables/all.ts';
@@ -25,7 +25,7 @@ const REMEDY = 'run `npm run validate`, and look at what has changed';
 const results = storedResults();
 
 /** The results, if a figure had this value. */
-function withMeasured(id: string, measured: number): Results {
+function withMeasured(id: string, measured: number): PublishedResults {
   const changed = structuredClone(results);
   const row =
     changed.tables.flatMap(({ rows }) => rows).find((each) => each.id === id) ?? assert.fail(`There is no row ${id}.`);

@@ -4,11 +4,11 @@ import { chartsOf } from '../../../../src/simulation/scenario/plot/chart.ts';
 import { drawSweepsSvg, drawChartSvgs } from '../../../../src/simulation/scenario/plot/svg.ts';
 import { tableLines, tablesOf } from '../../../../src/simulation/scenario/plot/table.ts';
 import { expandSweeps, resultOf, sweepSubjectOf, type SweepResult } from '../../../../src/simulation/scenario/sweep.ts';
-import type { Trial } from '../../../../src/simulation/scenario/trial.ts';
+import type { ScenarioTrial } from '../../../../src/simulation/scenario/trial.ts';
 import { expectText } from '../../../harness/expected.ts';
 
-const FAILURES: Trial['failures'] = [{ step: 0, time: 0, kind: 'claim', what: '', why: '', claim: 0 }];
-const DOUBTS: Trial['doubts'] = [{ step: 0, time: 0, what: '', claim: 0 }];
+const FAILURES: ScenarioTrial['failures'] = [{ step: 0, time: 0, kind: 'claim', what: '', why: '', claim: 0 }];
+const DOUBTS: ScenarioTrial['doubts'] = [{ step: 0, time: 0, what: '', claim: 0 }];
 
 /** Builds a result from the values that runs measured at each point. Null stands for a run without a value. */
 function result(
@@ -19,7 +19,7 @@ function result(
   const scene = compileOrThrow(`scenario "<Elections> & more" system raft ${text}`);
   assert.equal(expandSweeps(scene).length, byPoint.length);
   const tallies = byPoint.map((values, point) => {
-    const trials = values.map((value, run): Trial => ({
+    const trials = values.map((value, run): ScenarioTrial => ({
       seed: run + 1,
       failures: hasFailed(point, run) ? FAILURES : [],
       doubts: run === 7 ? DOUBTS : [],

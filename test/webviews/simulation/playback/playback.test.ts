@@ -3,10 +3,10 @@ import { mock } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
 import { signal } from '@preact/signals';
 import type { SeekTarget, Waypoint } from '../../../../src/shared/contract/simulation/simulation.ts';
-import { earlier, Playback, type Stop } from '../../../../webviews/simulation/playback/playback.ts';
+import { earlier, Playback, type PlaybackStop } from '../../../../webviews/simulation/playback/playback.ts';
 import { event, message, VIEW } from '../../visits/made-up.ts';
 
-const stopAt = (step: number, time = step * 10_000): Stop => ({ step, time, target: { step } });
+const stopAt = (step: number, time = step * 10_000): PlaybackStop => ({ step, time, target: { step } });
 
 /** A run with a step every 10 ms, played at 50 ms a second, in frames that the test lets pass. */
 class Playing {
@@ -19,8 +19,8 @@ class Playing {
   isPaced = false;
   attention: 'choosing' | 'pointing' | null = null;
   refuses = false;
-  stop: Stop | undefined;
-  passed: Stop | undefined;
+  stop: PlaybackStop | undefined;
+  passed: PlaybackStop | undefined;
   waypoints: Waypoint[] = [];
   private now = 0;
   private frames: FrameRequestCallback[] = [];

@@ -6,7 +6,7 @@ import type { BoardView } from '../../../../src/shared/contract/simulation/views
 import { Board } from '../board/board.tsx';
 import { Toned } from '../../../kit/pictures/tones.tsx';
 import type { PictureProps } from '../props.ts';
-import type { Target } from '../targets.ts';
+import type { ClickTarget } from '../targets.ts';
 import { AboutDialog } from './about.tsx';
 import { architectureMenu } from './menus.ts';
 import { Requests } from './requests.tsx';
@@ -37,7 +37,10 @@ export function Architecture({
   const latest = requests.at(-1);
   const drawn = requests.find(({ id }) => id === pick?.id && pick.latest === latest!.id) ?? latest;
   const step = lit !== null && drawn?.steps[lit] ? lit : null;
-  const menus = touch && { ...touch, buildMenu: (target: Target) => architectureMenu(target, view, touch, setAbout) };
+  const menus = touch && {
+    ...touch,
+    buildMenu: (target: ClickTarget) => architectureMenu(target, view, touch, setAbout),
+  };
   // Cards that are equal to the last ones stay the same objects, so they are neither drawn nor measured again.
   const board = useRef<BoardView>(undefined);
   board.current = shareUnchanged(

@@ -1,18 +1,22 @@
 /** What the architecture view adds to the player's menus: explanations, and the faults of zones and of single links. */
 import type { Action } from '../../../../src/shared/contract/simulation/simulation.ts';
-import type { About, ArchitectureView, Box } from '../../../../src/shared/contract/simulation/views/architecture.ts';
+import type {
+  About,
+  ArchitectureView,
+  ArchitectureBox,
+} from '../../../../src/shared/contract/simulation/views/architecture.ts';
 import type { MenuItem } from '../../../kit/controls/menu.tsx';
 import { cutAt } from '../../faults/partitions.ts';
 import { cutLink, itemFor, lazyMenu } from '../menu-parts.ts';
-import type { Faults, Target, TargetMenu } from '../targets.ts';
+import type { Faults, ClickTarget, TargetMenu } from '../targets.ts';
 
 interface Menus {
-  buildMenu(target: Target): TargetMenu | undefined;
+  buildMenu(target: ClickTarget): TargetMenu | undefined;
   readonly faults?: Faults | undefined;
 }
 
 export function architectureMenu(
-  target: Target,
+  target: ClickTarget,
   view: ArchitectureView,
   { buildMenu, faults }: Menus,
   explain: (about: About) => void,
@@ -30,7 +34,7 @@ export function architectureMenu(
   });
 }
 
-const boxesOf = ({ tiers }: ArchitectureView): readonly Box[] => tiers.flatMap(({ boxes }) => boxes);
+const boxesOf = ({ tiers }: ArchitectureView): readonly ArchitectureBox[] => tiers.flatMap(({ boxes }) => boxes);
 
 function zoneFaults(zone: number, view: ArchitectureView, faults: Faults): readonly MenuItem[] {
   const { name, status } = view.zones[zone]!;
@@ -48,7 +52,7 @@ function zoneFaults(zone: number, view: ArchitectureView, faults: Faults): reado
 }
 
 /** Of all single links, the one to a tier's leader is worth cutting. */
-function linkFaults(box: Box, { tiers }: ArchitectureView, faults: Faults): readonly MenuItem[] {
+function linkFaults(box: ArchitectureBox, { tiers }: ArchitectureView, faults: Faults): readonly MenuItem[] {
   const leader = tiers.find(({ boxes }) => boxes.includes(box))!.boxes.find(({ isLeader }) => isLeader);
   if (!leader || leader === box || box.status !== 'up') return [];
   return cutLink(box.node, leader.node, leader.name, faults);

@@ -1,7 +1,7 @@
 /** The architecture view in words. */
 import type {
   ArchitectureView,
-  Box,
+  ArchitectureBox,
   RequestStep,
 } from '../../../../src/shared/contract/simulation/views/architecture.ts';
 import type { Phase } from '../../../../src/shared/contract/simulation/views/subjects/dynamodb.ts';
@@ -37,7 +37,7 @@ export function describeArchitecture({
 
 const inBrackets = ({ text }: Remark): string => `[${text}]`;
 
-function describeBox(box: Box): string {
+function describeBox(box: ArchitectureBox): string {
   const remarks = [faultOf(box)?.text ?? box.trouble, box.remark?.text].filter(Boolean).join(', ');
   const items = (box.items ?? []).filter(({ text }) => text !== '');
   return [box.name, ...(remarks ? [`(${remarks})`] : []), ...items.map(inBrackets)].join(' ');
@@ -48,7 +48,7 @@ function describePhase({ text, outcomes }: Phase): string {
   return [text, ...results].join(' ');
 }
 
-function faultOf({ status, wasLeader }: Box): Remark | undefined {
+function faultOf({ status, wasLeader }: ArchitectureBox): Remark | undefined {
   if (status === 'up') return undefined;
   return status === 'crashed'
     ? { text: wasLeader ? 'leader, crashed' : 'crashed', tone: 'bad' }

@@ -11,7 +11,7 @@ import type { PictureProps } from '../props.ts';
 import { useSize } from '../../../kit/pictures/size.ts';
 import { Touchable } from '../touch.tsx';
 import { CardGrid } from './cards.tsx';
-import { layOutLines, type Outline } from './lines.ts';
+import { layOutLines, type CardOutline } from './lines.ts';
 import { boardMenu } from './menus.ts';
 import { layOutTimeline } from './subjects/lease-layout.ts';
 import { TimelineLanes } from './subjects/lease.tsx';
@@ -20,7 +20,7 @@ const NARROWEST_WIDE = 580;
 /** Arrows that run sideways need room for their labels. */
 const NARROWEST_SIDEWAYS = 800;
 
-type Outlines = readonly (readonly [id: string, outline: Outline])[];
+type Outlines = readonly (readonly [id: string, outline: CardOutline])[];
 
 export function Board({ view, time, label, touch }: PictureProps<BoardView>) {
   const frame = useRef<HTMLDivElement>(null);

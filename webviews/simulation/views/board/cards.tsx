@@ -1,6 +1,6 @@
 /** The board's cards, in a grid, and the rows of records in them. */
 import type { ReadonlySignal } from '@preact/signals';
-import type { Card, Content, Grid, Shelf } from '../../../../src/shared/contract/simulation/views/board.ts';
+import type { Card, CardBody, Grid, Shelf } from '../../../../src/shared/contract/simulation/views/board.ts';
 import { memo } from '../../../kit/panel/memo.tsx';
 import { TimeChart } from '../../time-chart.tsx';
 import { Icon, ICONS } from '../icons.ts';
@@ -105,7 +105,7 @@ function DrawnCard({
   );
 }
 
-function CardContent({ content, cards, time }: Shared & { readonly content: Content }) {
+function CardContent({ content, cards, time }: Shared & { readonly content: CardBody }) {
   switch (content.kind) {
     case 'shelves':
       return (

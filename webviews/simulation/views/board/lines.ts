@@ -6,7 +6,7 @@ import {
   measureLine,
   placeOnLine,
   type LabelWish,
-  type Line,
+  type ArrowLine,
 } from '../../../kit/pictures/arrows.ts';
 import {
   interpolatePoint,
@@ -21,15 +21,15 @@ import {
 } from '../../../kit/pictures/geometry.ts';
 import { keepInside, placeLabel } from '../../../kit/pictures/labels.ts';
 import type { Measure } from '../../../kit/pictures/text.ts';
-import { routeMessages, type Route } from '../../../kit/pictures/message-routes.ts';
+import { routeMessages, type MessageRoute } from '../../../kit/pictures/message-routes.ts';
 import { gridIn } from './content.ts';
-import { leadAround, type Role } from '../detours.ts';
+import { leadAround, type PortRole } from '../detours.ts';
 
-export interface Outline extends Rect {
+export interface CardOutline extends Rect {
   readonly isRound: boolean;
 }
 
-export interface DrawnArrow extends Line {
+export interface DrawnArrow extends ArrowLine {
   readonly arrow: Omit<BoardArrow, 'from' | 'to'> & { readonly isHeadless?: boolean };
   readonly label: Rect | null;
   /** Whether a message has just arrived on its way, and hides it until the clock moves on. */
@@ -62,10 +62,10 @@ export function findCard(cards: readonly Card[], node: number): Card | undefined
 
 export function layOutLines(
   { cards, arrows, flights, grid: { isSideways } }: BoardView,
-  outlines: ReadonlyMap<string, Outline>,
+  outlines: ReadonlyMap<string, CardOutline>,
   room: Size,
   measure: Measure,
-): { readonly routes: Route[]; readonly arrows: DrawnArrow[] } {
+): { readonly routes: MessageRoute[]; readonly arrows: DrawnArrow[] } {
   const idOf = (node: number): string => findCard(cards, node)!.id;
   const endsOf = ({ from, to, part }: BoardView['flights'][number]): [string, string] => {
     const owner = cards.find(({ id }) => id === part)?.partOf;
@@ -89,7 +89,7 @@ export function layOutLines(
       : arrows.flatMap(({ from, to }) =>
           from !== to && areDrawn(from, to) ? lineBetweenRows(outlines.get(from)!, outlines.get(to)!, 0) : [],
         );
-  const line = (from: string, to: string, aside: number, role: Role): Line => {
+  const line = (from: string, to: string, aside: number, role: PortRole): ArrowLine => {
     const [start, end] = [outlines.get(from)!, outlines.get(to)!];
     if (isSideways)
       return lineBetween(nearEdge(findUnblockedPart(start, end, solid), end, true), nearEdge(end, start, true), aside);
@@ -130,7 +130,7 @@ export function layOutLines(
 
 /** A label as small as a step's number may reach into the padding of cards, and stand further from its arrow. */
 function placeArrowLabel(
-  line: Line,
+  line: ArrowLine,
   wish: LabelWish,
   cards: readonly Rect[],
   labels: readonly Rect[],
@@ -156,16 +156,16 @@ function placeOnEdge(card: Rect, width: number, taken: readonly Rect[], room: Si
 const isAnswer = (arrow: BoardArrow, all: readonly BoardArrow[]): boolean =>
   !arrow.isBold && all.some(({ from, to, isBold }) => isBold && from === arrow.to && to === arrow.from);
 
-const areFacing = (one: Outline, other: Outline): boolean =>
+const areFacing = (one: CardOutline, other: CardOutline): boolean =>
   findSharedMiddle(one, other, 'x', 'width') !== undefined || findSharedMiddle(one, other, 'y', 'height') !== undefined;
 
 /** A slanted line takes its lane by moving along the edges of its cards, so that its ends stay outside them. */
-function lineBetweenRows(from: Outline, to: Outline, aside: number): Line {
+function lineBetweenRows(from: CardOutline, to: CardOutline, aside: number): ArrowLine {
   if (areFacing(from, to)) return lineBetween(from, to, aside);
   const [start, end] = [nearEdge(from, to), nearEdge(to, from)];
   const wanted = (aside * distance(centerOf(start), centerOf(end))) / (start.y - end.y || 1);
   const shift = Math.max(-MAX_SLANTED_SHIFT, Math.min(MAX_SLANTED_SHIFT, wanted));
-  const move = (edge: Outline): Outline => ({ ...edge, x: edge.x + (shift * edge.width) / (2 * LEAST_FACING) });
+  const move = (edge: CardOutline): CardOutline => ({ ...edge, x: edge.x + (shift * edge.width) / (2 * LEAST_FACING) });
   return lineBetween(move(start), move(end), 0);
 }
 
@@ -176,7 +176,7 @@ function lineBetweenRows(from: Outline, to: Outline, aside: number): Line {
 function chooseLane(
   arrow: BoardArrow,
   all: readonly BoardArrow[],
-  [start, end]: readonly [Outline, Outline],
+  [start, end]: readonly [CardOutline, CardOutline],
   labelWidth: number,
   sideways: Size | undefined,
 ): { readonly lane: number; readonly asides: readonly number[] } {
@@ -208,7 +208,7 @@ function chooseLane(
  * The stretch of a card's edge that is nearest to a card which it doesn't face. A line between their middles would
  * cross others. It's on the left or the right in a sideways grid, and otherwise on the top or the bottom.
  */
-function nearEdge(card: Outline, other: Outline, isSideways = false): Outline {
+function nearEdge(card: CardOutline, other: CardOutline, isSideways = false): CardOutline {
   if (areFacing(card, other)) return card;
   const width = isSideways ? 0 : Math.min(card.width, 2 * LEAST_FACING);
   const height = isSideways ? Math.min(card.height, LEAST_FACING) : 0;
@@ -219,14 +219,14 @@ function nearEdge(card: Outline, other: Outline, isSideways = false): Outline {
 }
 
 /** The right end of a card, if a narrower one stands between it and a card below. */
-function findUnblockedPart(card: Outline, below: Rect, cards: readonly Rect[]): Outline {
+function findUnblockedPart(card: CardOutline, below: Rect, cards: readonly Rect[]): CardOutline {
   const between = cards.find(({ x, y }) => x === card.x && x === below.x && y > card.y && y < below.y);
   const x = between ? between.x + between.width : card.x;
   return x < card.x + card.width ? { ...card, x, width: card.x + card.width - x } : card;
 }
 
 /** Returns the line from the outline of one card to that of the other. */
-export function lineBetween(from: Outline, to: Outline, aside: number): Line {
+export function lineBetween(from: CardOutline, to: CardOutline, aside: number): ArrowLine {
   const [x, y] = [findSharedMiddle(from, to, 'x', 'width'), findSharedMiddle(from, to, 'y', 'height')];
   const [a, b] = [from, to].map((box): Point => ({ x: x ?? centerOf(box).x, y: y ?? centerOf(box).y })) as [
     Point,
@@ -243,8 +243,8 @@ function sharedWidth(one: Rect, other: Rect): number {
 
 /** The middle of the stretch that two boxes share on an axis. */
 function findSharedMiddle(
-  one: Outline,
-  other: Outline,
+  one: CardOutline,
+  other: CardOutline,
   axis: 'x' | 'y',
   extent: 'width' | 'height',
 ): number | undefined {
@@ -255,6 +255,6 @@ function findSharedMiddle(
   return last - first >= least - 1 && !(one.isRound && other.isRound) ? (first + last) / 2 : undefined;
 }
 
-function findExitPoint(box: Outline, start: Point, end: Point): Point {
+function findExitPoint(box: CardOutline, start: Point, end: Point): Point {
   return interpolatePoint(start, end, findExitShare(box, box.isRound, start, end, MARGIN));
 }

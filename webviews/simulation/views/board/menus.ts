@@ -1,10 +1,10 @@
 /** What the board adds to a node's menu: cutting each of the node's links. */
 import type { BoardView } from '../../../../src/shared/contract/simulation/views/board.ts';
 import { cutLink, lazyMenu } from '../menu-parts.ts';
-import type { Target, TargetMenu, Touch } from '../targets.ts';
+import type { ClickTarget, TargetMenu, Touch } from '../targets.ts';
 
 export function boardMenu(
-  target: Target,
+  target: ClickTarget,
   { cards, arrows, links = [] }: BoardView,
   touch: Touch,
 ): TargetMenu | undefined {

@@ -1,4 +1,10 @@
-import type { BoardView, Card, Content, Graph, Shelf } from '../../../../src/shared/contract/simulation/views/board.ts';
+import type {
+  BoardView,
+  Card,
+  CardBody,
+  MetricGraph,
+  Shelf,
+} from '../../../../src/shared/contract/simulation/views/board.ts';
 import type { Timeline } from '../../../../src/shared/contract/simulation/views/subjects/lease.ts';
 import type { Latencies } from '../../../../src/shared/contract/simulation/views/subjects/lambda.ts';
 import type { RumorTree } from '../../../../src/shared/contract/simulation/views/subjects/gossip.ts';
@@ -76,7 +82,7 @@ function describeCard({ title, value, lines, content }: Card): string {
   return joinParts([title, joinParts(facts, '; ')], ': ');
 }
 
-function describeContent(content: Content): readonly (string | undefined)[] {
+function describeContent(content: CardBody): readonly (string | undefined)[] {
   switch (content.kind) {
     case 'shelves':
       return content.shelves.map(describeShelf);
@@ -97,7 +103,7 @@ function describeContent(content: Content): readonly (string | undefined)[] {
   }
 }
 
-function describeGraph({ lines, unit, limit }: Graph): string {
+function describeGraph({ lines, unit, limit }: MetricGraph): string {
   const histories = lines.map(({ name, points }) => {
     const values = points.map(([, value]) => value);
     if (values.length === 0) return joinParts([name, 'no data'], ' ');

@@ -2,16 +2,16 @@
 import type {
   ClusterView,
   HistoryRow,
-  Hop,
+  ClusterHop,
   Quorum,
-  Wire,
+  MessageFan,
 } from '../../../../src/shared/contract/simulation/views/cluster.ts';
 
 /** The places in a column at which a message can end, as shares of its width. */
 const IN_COLUMN = { left: 0.2, center: 0.5, right: 0.8 };
 
 /** Where a message ends, in column widths from the left. A lost one stops at the partition, or short of its receiver. */
-export function endOf({ sender, receiver, fate }: Hop, dividers: readonly number[]): number {
+export function endOf({ sender, receiver, fate }: ClusterHop, dividers: readonly number[]): number {
   if (fate !== 'lost') return receiver + IN_COLUMN.center;
   if (sender < receiver) {
     const partition = dividers.find((divider) => divider > sender && divider <= receiver);
@@ -22,7 +22,7 @@ export function endOf({ sender, receiver, fate }: Hop, dividers: readonly number
 }
 
 /** The side of its hub on which a wire has room for its label: -1 for left, 1 for right, and 0 for neither. */
-export function labelSideOf({ hub, hops }: Wire, dividers: readonly number[]): number {
+export function labelSideOf({ hub, hops }: MessageFan, dividers: readonly number[]): number {
   const reaches = hops.map((hop) => {
     if (hop.sender === hub) return endOf(hop, dividers) - hub - 0.5;
     return hop.fate === 'lost' ? 0 : hop.sender - hub;

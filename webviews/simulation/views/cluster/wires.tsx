@@ -1,9 +1,13 @@
 /** The messages above the servers. Each bundle has a lane of its own, so that labels can't collide. */
-import { MAX_WIRES, type ClusterView, type Hop } from '../../../../src/shared/contract/simulation/views/cluster.ts';
+import {
+  MAX_WIRES,
+  type ClusterView,
+  type ClusterHop,
+} from '../../../../src/shared/contract/simulation/views/cluster.ts';
 import { memo } from '../../../kit/panel/memo.tsx';
 import type { Rect } from '../../../kit/pictures/geometry.ts';
 import { keepInside } from '../../../kit/pictures/labels.ts';
-import type { Route } from '../../../kit/pictures/message-routes.ts';
+import type { MessageRoute } from '../../../kit/pictures/message-routes.ts';
 import { Capsules, Wires } from '../../../kit/pictures/messages.tsx';
 import { measureTiny } from '../../../kit/pictures/text.ts';
 import type { ViewProps } from '../props.ts';
@@ -36,10 +40,10 @@ function DrawnLanes({ view, width, time }: ViewProps<ClusterView> & { readonly w
   );
 }
 
-function routeWires({ wires, servers, dividers }: ClusterView, width: number): Route[] {
+function routeWires({ wires, servers, dividers }: ClusterView, width: number): MessageRoute[] {
   const pitch = width / servers.length;
   // Where arrows share a stretch, the one that ends there is on top, and catches a click.
-  const reachOf = ({ fate, sender, receiver }: Hop): number =>
+  const reachOf = ({ fate, sender, receiver }: ClusterHop): number =>
     fate === 'lost' ? servers.length : Math.abs(sender - receiver);
   return wires.flatMap((wire, lane) => {
     const y = HEIGHT - 18 - lane * LANE;
@@ -48,7 +52,7 @@ function routeWires({ wires, servers, dividers }: ClusterView, width: number): R
     const middle = (wire.hub + 0.5) * pitch + labelSideOf(wire, dividers) * (LABEL.offset + length / 2);
     const label: Rect = { x: middle - length / 2, y: y - LABEL.height / 2, width: length, height: LABEL.height };
     const hops = wire.hops.toSorted((one, other) => reachOf(one) - reachOf(other));
-    return hops.map((hop, index): Route => {
+    return hops.map((hop, index): MessageRoute => {
       const { fate, isDelayed = false } = hop;
       const [from, to] = [(hop.sender + 0.5) * pitch + shift, endOf(hop, dividers) * pitch];
       const way =

@@ -2,7 +2,7 @@
 import { useRef } from 'preact/hooks';
 import type { LogArrow, LogView } from '../../../../src/shared/contract/simulation/views/log.ts';
 import { Arrow, HeldSign } from '../../../kit/pictures/arrow.tsx';
-import { pointOn, type Line } from '../../../kit/pictures/arrows.ts';
+import { pointOn, type ArrowLine } from '../../../kit/pictures/arrows.ts';
 import { progress } from '../../../kit/pictures/clock.ts';
 import { useSize } from '../../../kit/pictures/size.ts';
 import type { ViewProps } from '../props.ts';
@@ -18,7 +18,7 @@ export function RowArrow({ arrow, time }: { readonly arrow: LogArrow } & Pick<Vi
   const { kind, from, to, column, tone, isMissed, flight } = arrow;
   const [first, last] = [findGridLine(Math.min(from, to)) + 1, findGridLine(Math.max(from, to))];
   const [start, end] = from < to ? [0, height] : [height, 0];
-  const line: Line =
+  const line: ArrowLine =
     kind === 'split'
       ? { start: { x: -SPLIT, y: 0 }, corners: [{ x: -SPLIT, y: height - SPLIT }], end: { x: 1, y: height - SPLIT } }
       : { start: { x: 0, y: start }, end: { x: 0, y: end } };

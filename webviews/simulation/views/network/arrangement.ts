@@ -2,7 +2,7 @@
 import { centerRectAt, overlaps, type Rect, type Size } from '../../../kit/pictures/geometry.ts';
 
 /** The room that a node needs, with all its texts. */
-export interface Footprint extends Size {
+export interface NodeFootprint extends Size {
   readonly node: number;
   /** A card takes more width where there is some. */
   readonly widest: number;
@@ -31,7 +31,7 @@ const FLATTER = 20;
  * across groups.
  */
 export function arrangeInRows(
-  tiers: readonly (readonly Footprint[])[],
+  tiers: readonly (readonly NodeFootprint[])[],
   heights: readonly number[],
   area: Rect,
 ): Slot[] | undefined {
@@ -50,8 +50,8 @@ export function arrangeInRows(
 
 /** The clients take the ring's upper corners if those are free, or else a row above it. */
 export function arrangeInRing(
-  servers: readonly Footprint[],
-  clients: readonly Footprint[],
+  servers: readonly NodeFootprint[],
+  clients: readonly NodeFootprint[],
   area: Rect,
 ): Slot[] | undefined {
   const corners = clients.map((client, index): Slot => ({
@@ -71,7 +71,7 @@ export function arrangeInRing(
  * between them passes through a node.
  * @param facing 1 if the other half is on the right, and -1 if it's on the left
  */
-export function arrangeInArc(servers: readonly Footprint[], area: Rect, facing: number): Slot[] | undefined {
+export function arrangeInArc(servers: readonly NodeFootprint[], area: Rect, facing: number): Slot[] | undefined {
   const slots = servers.map((server, index): Slot => {
     const share = index / (servers.length - 1);
     const bulge = Math.sin(Math.PI * share);
@@ -86,7 +86,11 @@ export function arrangeInArc(servers: readonly Footprint[], area: Rect, facing: 
   return servers.length > 2 ? apart(slots, area) : undefined;
 }
 
-export function inGrid(servers: readonly Footprint[], clients: readonly Footprint[], area: Rect): Slot[] | undefined {
+export function inGrid(
+  servers: readonly NodeFootprint[],
+  clients: readonly NodeFootprint[],
+  area: Rect,
+): Slot[] | undefined {
   return belowClients(clients, area, (rest) => {
     const rows = wrap(servers, rest.width);
     const pitch = rest.height / Math.max(1, rows.length);
@@ -96,7 +100,7 @@ export function inGrid(servers: readonly Footprint[], clients: readonly Footprin
 }
 
 function belowClients(
-  clients: readonly Footprint[],
+  clients: readonly NodeFootprint[],
   area: Rect,
   arrange: (rest: Rect) => Slot[] | undefined,
 ): Slot[] | undefined {
@@ -117,7 +121,7 @@ function anglesOf(count: number): number[] {
   return Array.from({ length: count }, (_, index) => first + (2 * Math.PI * index) / count);
 }
 
-function ring(nodes: readonly Footprint[], area: Rect): Slot[] {
+function ring(nodes: readonly NodeFootprint[], area: Rect): Slot[] {
   if (nodes.length === 0) return [];
   const { width, height } = nodes[0]!;
   const angles = anglesOf(nodes.length);
@@ -155,7 +159,7 @@ function apart(slots: Slot[], area: Rect): Slot[] | undefined {
 }
 
 /** Splits nodes into rows of about the same length. */
-function wrap(nodes: readonly Footprint[], width: number): Footprint[][] {
+function wrap(nodes: readonly NodeFootprint[], width: number): NodeFootprint[][] {
   const most = Math.max(1, Math.floor((width + GAP) / ((nodes[0]?.width ?? 1) + GAP)));
   const count = Math.ceil(nodes.length / most);
   const length = Math.ceil(nodes.length / count);
@@ -164,7 +168,7 @@ function wrap(nodes: readonly Footprint[], width: number): Footprint[][] {
   );
 }
 
-function spread(row: readonly Footprint[], area: Rect, y: number): Slot[] {
+function spread(row: readonly NodeFootprint[], area: Rect, y: number): Slot[] {
   const pitch = Math.min((area.width + GAP) / row.length, row[0]!.widest * 1.7);
   const left = area.x + (area.width - pitch * row.length) / 2;
   return row.map(({ node, height, width: least, widest }, index) => {

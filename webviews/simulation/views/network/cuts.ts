@@ -10,7 +10,7 @@ import {
   type Point,
   type Rect,
 } from '../../../kit/pictures/geometry.ts';
-import type { Layout } from './layout.ts';
+import type { NetworkLayout } from './layout.ts';
 import type { Region } from './regions.ts';
 import { edgesOf, type Island } from './islands.ts';
 
@@ -27,7 +27,11 @@ const MAX_SERVERS = 9;
 /** How far outside the ring the scissors may stand, in the order in which they are tried. */
 const OFFSETS = [-24, -38, -10, -52];
 
-export function placeScissors(view: NetworkView, regions: readonly Region[], layout: Layout): ScissorsPosition[] {
+export function placeScissors(
+  view: NetworkView,
+  regions: readonly Region[],
+  layout: NetworkLayout,
+): ScissorsPosition[] {
   const all = view.nodes.map(({ node }) => node);
   const isServer = (id: number): boolean => view.nodes.some(({ node, kind }) => node === id && kind === 'server');
   const cut = (at: Point, near: readonly number[], right: number): ScissorsPosition => {
@@ -68,7 +72,7 @@ export function placeScissors(view: NetworkView, regions: readonly Region[], lay
 export function addHealing(
   places: readonly ScissorsPosition[],
   islands: readonly Island[],
-  { slots, areas }: Layout,
+  { slots, areas }: NetworkLayout,
 ): ScissorsPosition[] {
   const added = islands.flatMap(({ nodes, outline }): ScissorsPosition | [] => {
     if (places.some(({ near, far }) => nodes.includes(near[0]!) !== nodes.includes(far[0]!))) return [];
@@ -81,7 +85,7 @@ export function addHealing(
   return [...places, ...added];
 }
 
-function besideRing(one: Rect, other: Rect, { slots, areas }: Layout): Point {
+function besideRing(one: Rect, other: Rect, { slots, areas }: NetworkLayout): Point {
   const places = OFFSETS.map((offset) => interpolatePoint(centerOf(one), centerOf(other), 0.5, offset));
   const isFree = (place: Point): boolean =>
     areas.some((area) => overlaps(centerRectAt(place, { width: 0, height: 0 }), area, -SCISSORS / 2)) &&

@@ -1,11 +1,11 @@
 /** What a node covers of its slot at this step. Arrows end at its outline, and capsules keep clear of it. */
 import type { Remark } from '../../../../src/shared/contract/simulation/views/tone.ts';
-import type { NetworkNode, Tally } from '../../../../src/shared/contract/simulation/views/network.ts';
+import type { NetworkNode, VoteTally } from '../../../../src/shared/contract/simulation/views/network.ts';
 import { centerRectAt, centerOf, type Rect } from '../../../kit/pictures/geometry.ts';
-import { cardLines, LINE, type Layout } from './layout.ts';
+import { cardLines, LINE, type NetworkLayout } from './layout.ts';
 import { truncate, type Measure } from '../../../kit/pictures/text.ts';
 
-export interface Figure {
+export interface NodeShape {
   readonly node: NetworkNode;
   readonly isDisc: boolean;
   readonly body: Rect;
@@ -13,7 +13,7 @@ export interface Figure {
   readonly label: Rect | null;
   readonly caption: Remark | null;
   /** The node's tally, with a shorter text where room is short. */
-  readonly tally: Tally | undefined;
+  readonly tally: VoteTally | undefined;
   /** Whether a card's detail has a line of its own, because it doesn't fit beside the name. */
   readonly isDetailBelow?: boolean;
 }
@@ -23,7 +23,11 @@ export const SLOT = 15;
 /** A name's bold type is this much wider than the type that is measured. */
 const NAME_SCALE = 1.3;
 
-export function layOutFigure(node: NetworkNode, { slots, scale, hasDiscs }: Layout, measure: Measure): Figure {
+export function layOutFigure(
+  node: NetworkNode,
+  { slots, scale, hasDiscs }: NetworkLayout,
+  measure: Measure,
+): NodeShape {
   const slot = slots.get(node.node)!;
   const isDisc = hasDiscs && node.kind === 'server';
   const full = node.status === 'crashed' ? undefined : node.tally;

@@ -8,7 +8,7 @@ import { Gap } from '../gaps.tsx';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../../../kit/pictures/size.ts';
 import { addHealing, placeScissors, type ScissorsPosition } from './cuts.ts';
-import { layOutFigure, type Figure } from './figures.ts';
+import { layOutFigure, type NodeShape } from './figures.ts';
 import { centerRectAt, roundedPath, styleOf, type Rect } from '../../../kit/pictures/geometry.ts';
 import { edgesOf, outlineIslands, placeHeadings } from './islands.ts';
 import { extractCast, LARGE_CARD, layOut, computeMinHeight, LINE } from './layout.ts';
@@ -57,10 +57,10 @@ export function Graph({ view, time, measure }: ViewProps<NetworkView> & { readon
           quorumSide,
         )
       : [];
-  // An unchanged node keeps the same `Figure` object, so its memoized component isn't rendered again.
-  const figureCache = useMemo(() => new WeakMap<NetworkNode, Figure>(), [layout]);
+  // An unchanged node keeps the same `NodeShape` object, so its memoized component isn't rendered again.
+  const figureCache = useMemo(() => new WeakMap<NetworkNode, NodeShape>(), [layout]);
   for (const node of view.nodes) if (!figureCache.has(node)) figureCache.set(node, layOutFigure(node, layout, measure));
-  const figures = new Map(view.nodes.map((node): [number, Figure] => [node.node, figureCache.get(node)!]));
+  const figures = new Map(view.nodes.map((node): [number, NodeShape] => [node.node, figureCache.get(node)!]));
   const headings = layout.areas.map((area, index): Rect => ({
     ...area,
     height: cast.regions[index]!.headingLines * LINE + 6,

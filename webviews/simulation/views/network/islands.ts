@@ -1,6 +1,6 @@
 /** Draws a partition as outlines around the nodes that are cut off, so that no node has to leave its place. */
 import type { Remark } from '../../../../src/shared/contract/simulation/views/tone.ts';
-import type { Line } from '../../../kit/pictures/arrows.ts';
+import type { ArrowLine } from '../../../kit/pictures/arrows.ts';
 import {
   interpolatePoint,
   centerRectAt,
@@ -19,9 +19,9 @@ import {
 } from '../../../kit/pictures/geometry.ts';
 import { placeLabel } from '../../../kit/pictures/labels.ts';
 import type { Measure } from '../../../kit/pictures/text.ts';
-import type { Figure } from './figures.ts';
+import type { NodeShape } from './figures.ts';
 import { LINE } from './layout.ts';
-import type { Side } from './regions.ts';
+import type { PartitionSide } from './regions.ts';
 
 export interface Island {
   readonly nodes: readonly number[];
@@ -29,7 +29,7 @@ export interface Island {
   readonly outline: readonly Point[];
 }
 
-type Shapes = ReadonlyMap<number, Pick<Figure, 'body' | 'label'>>;
+type Shapes = ReadonlyMap<number, Pick<NodeShape, 'body' | 'label'>>;
 
 /** An outline takes the first margin that touches no other node. It crosses a caption rather than fall apart. */
 const TRIES = [
@@ -44,7 +44,7 @@ const HEADING_STEP = 10;
 const PENALTY = { side: 400, slot: 40 };
 
 /** Outlines every side but one, which is the largest unless another needs more outlines. */
-export function outlineIslands(sides: readonly Side[], figures: Shapes, room: Size): Island[] {
+export function outlineIslands(sides: readonly PartitionSide[], figures: Shapes, room: Size): Island[] {
   const listBoxes = (node: number, hasLabel: boolean): Rect[] => {
     const { body, label } = figures.get(node)!;
     return hasLabel && label ? [body, label] : [body];
@@ -67,7 +67,7 @@ export function outlineIslands(sides: readonly Side[], figures: Shapes, room: Si
     return clear && outline(nodes, clear.margin);
   };
   // A side whose outline would enclose a node of another side gets several.
-  const split = ({ nodes }: Side): Island[] => {
+  const split = ({ nodes }: PartitionSide): Island[] => {
     const parts: number[][] = findClear(nodes) ? [[...nodes]] : [];
     for (const node of parts.length > 0 ? [] : nodes) {
       const part = parts.find((each) => findClear([...each, node]));
@@ -84,7 +84,7 @@ export function outlineIslands(sides: readonly Side[], figures: Shapes, room: Si
     .flat();
 }
 
-export function edgesOf(outline: readonly Point[]): Line[] {
+export function edgesOf(outline: readonly Point[]): ArrowLine[] {
   return outline.map((end, index) => ({ start: outline.at(index - 1)!, end }));
 }
 
@@ -97,7 +97,7 @@ interface Surroundings {
 
 /** Each heading stands on its own side, away from the others. One that finds no room is only in the picture's text. */
 export function placeHeadings(
-  sides: readonly Side[],
+  sides: readonly PartitionSide[],
   islands: readonly Island[],
   { slots, taken, room, measure }: Surroundings,
 ): (Remark & { readonly box: Rect })[] {

@@ -3,7 +3,7 @@
  * from step to step, and through a partition.
  */
 import type { NetworkNode, NetworkView } from '../../../../src/shared/contract/simulation/views/network.ts';
-import { arrangeInArc, inGrid, arrangeInRing, arrangeInRows, type Footprint, type Slot } from './arrangement.ts';
+import { arrangeInArc, inGrid, arrangeInRing, arrangeInRows, type NodeFootprint, type Slot } from './arrangement.ts';
 import type { Rect, Size } from '../../../kit/pictures/geometry.ts';
 import type { Region } from './regions.ts';
 
@@ -18,7 +18,7 @@ export interface Cast {
 }
 
 /** A server is a disc of this size, with this many lines of text beside it. */
-export interface Scale {
+export interface NodeScale {
   readonly disc: number;
   readonly lines: number;
   readonly width: number;
@@ -27,8 +27,8 @@ export interface Scale {
   readonly isTight?: true;
 }
 
-export interface Layout {
-  readonly scale: Scale;
+export interface NetworkLayout {
+  readonly scale: NodeScale;
   /** Whether servers are discs. Long names and stored values need cards. */
   readonly hasDiscs: boolean;
   readonly slots: ReadonlyMap<number, Slot>;
@@ -45,7 +45,7 @@ const CARD_WIDTH = { least: 122, most: 200 };
 const LONGEST_IN_DISC = 4;
 const CLIENT_WIDTH = 104;
 
-const SCALES: readonly Scale[] = [
+const SCALES: readonly NodeScale[] = [
   { disc: 92, lines: 3, width: 150, card: CARD },
   { disc: 70, lines: 3, width: 124, card: CARD },
   { disc: 58, lines: 3, width: 116, card: CARD },
@@ -53,7 +53,7 @@ const SCALES: readonly Scale[] = [
   { disc: 50, lines: 2, width: 96, card: CARD, isTight: true },
 ];
 /** The scale for a picture with too many nodes for captions. */
-const CROWDED: Scale = { disc: 36, lines: 0, width: 38, card: CARD };
+const CROWDED: NodeScale = { disc: 36, lines: 0, width: 38, card: CARD };
 const MAX_WITH_CAPTIONS = 16;
 /** The size of a cluster that always keeps its ring: five servers and their clients. */
 const MAX_ALWAYS_IN_RING = 8;
@@ -101,8 +101,8 @@ export function computeMinHeight(cast: Cast, width: number): number {
  * Takes the largest scale that fits, and shares the spare height among the bands.
  * @param offset where the first band begins
  */
-export function layOut(cast: Cast, { width, height }: Size, offset = 0): Layout {
-  const keepsRing = (scale: Scale): boolean =>
+export function layOut(cast: Cast, { width, height }: Size, offset = 0): NetworkLayout {
+  const keepsRing = (scale: NodeScale): boolean =>
     isSmallCluster(cast) && arrange(cast, cast.regions[0]!, scale, { x: 0, y: 0, width, height }, true) !== undefined;
   const withRing = scalesOf(cast).filter(keepsRing);
   const plans = (withRing.length > 0 ? withRing : scalesOf(cast)).map((scale) => {
@@ -143,7 +143,7 @@ interface Band {
 }
 
 /** Regions stand side by side as far as they fit, and share the width by how much they could use. */
-function arrangeBands(cast: Cast, scale: Scale, width: number): Band[] {
+function arrangeBands(cast: Cast, scale: NodeScale, width: number): Band[] {
   const rows: Cast['regions'][number][][] = [];
   const least = (region: Cast['regions'][number]): number =>
     Math.max(
@@ -182,7 +182,7 @@ function columnsWanted({ tiers, nodes }: Cast, members: readonly number[]): numb
   return servers <= 2 ? 1 : Math.ceil(Math.sqrt(servers)) + (servers > 4 ? 0.5 : 0);
 }
 
-function findLeastHeight(cast: Cast, region: Cast['regions'][number], scale: Scale, width: number): number {
+function findLeastHeight(cast: Cast, region: Cast['regions'][number], scale: NodeScale, width: number): number {
   const lowest = (isRing: boolean, most: number): number | undefined => {
     for (let height = HEIGHTS_TRIED.least; height <= most; height += HEIGHTS_TRIED.step)
       if (arrange(cast, region, scale, { x: 0, y: 0, width, height }, isRing)) return height;
@@ -195,7 +195,7 @@ function findLeastHeight(cast: Cast, region: Cast['regions'][number], scale: Sca
 function arrange(
   cast: Cast,
   { nodes, headingLines }: Cast['regions'][number],
-  scale: Scale,
+  scale: NodeScale,
   area: Rect,
   isRing: boolean,
   facing = 0,
@@ -228,9 +228,9 @@ function arrange(
     : inGrid(footprintsOf(cast, servers, scale), clients, inside);
 }
 
-function footprintsOf(cast: Cast, ids: readonly number[], scale: Scale): Footprint[] {
+function footprintsOf(cast: Cast, ids: readonly number[], scale: NodeScale): NodeFootprint[] {
   const isDisc = hasDiscs(cast);
-  return ids.map((id): Footprint => {
+  return ids.map((id): NodeFootprint => {
     const { node, kind, fields } = cast.nodes.find((each) => each.node === id)!;
     if (kind === 'server' && isDisc)
       return {
@@ -246,7 +246,7 @@ function footprintsOf(cast: Cast, ids: readonly number[], scale: Scale): Footpri
   });
 }
 
-export function cardLines(kind: NetworkNode['kind'], { isTight }: Scale): number {
+export function cardLines(kind: NetworkNode['kind'], { isTight }: NodeScale): number {
   return kind === 'client' && isTight ? 1 : 2;
 }
 
@@ -259,7 +259,7 @@ function hasDiscs({ nodes }: Cast): boolean {
   return nodes.every(({ kind, fields, isShort }) => kind === 'client' || (isShort && fields === 0));
 }
 
-function scalesOf(cast: Cast): readonly Scale[] {
+function scalesOf(cast: Cast): readonly NodeScale[] {
   if (cast.tiers.length > 0 && !hasDiscs(cast)) return [{ ...SCALES[0]!, card: LARGE_CARD }, ...SCALES];
   return hasDiscs(cast) && cast.nodes.length > MAX_WITH_CAPTIONS ? [CROWDED] : SCALES;
 }

@@ -1,14 +1,14 @@
 /** The links that the picture draws: those that are cut or changed, that carry traffic, or along which a node waits. */
 import type { NetworkView } from '../../../../src/shared/contract/simulation/views/network.ts';
-import { LABEL_STEP, placeOnLine, type Line } from '../../../kit/pictures/arrows.ts';
+import { LABEL_STEP, placeOnLine, type ArrowLine } from '../../../kit/pictures/arrows.ts';
 import type { Measure } from '../../../kit/pictures/text.ts';
-import type { Figure } from './figures.ts';
+import type { NodeShape } from './figures.ts';
 import type { Rect, Size } from '../../../kit/pictures/geometry.ts';
 import { areasOf, LANE, routeBetween } from './routes.ts';
 
 const PADDING = 8;
 
-interface Link extends Line {
+interface Link extends ArrowLine {
   readonly key: string;
   readonly kind: 'cut' | 'changed' | 'traffic' | 'wait';
   readonly isOneWay: boolean;
@@ -20,7 +20,7 @@ interface Link extends Line {
 export function layOutLinks(
   { cuts, links, waits = [], flights, story }: NetworkView,
   isPartitioned: boolean,
-  figures: ReadonlyMap<number, Figure>,
+  figures: ReadonlyMap<number, NodeShape>,
   obstacles: readonly Rect[],
   room: Size,
   measure: Measure,

@@ -3,14 +3,14 @@
  */
 import type { ReadonlySignal } from '@preact/signals';
 import { memo } from '../../../kit/panel/memo.tsx';
-import type { Figure } from './figures.ts';
+import type { NodeShape } from './figures.ts';
 import { CellBox, TallySlots } from './parts.tsx';
 import { styleOf } from '../../../kit/pictures/geometry.ts';
 import { hueOf } from '../../../kit/pictures/tones.tsx';
 import { TimeLeft, TimerArc } from '../../../kit/pictures/timer.tsx';
 
 interface NodeProps {
-  readonly figure: Figure;
+  readonly figure: NodeShape;
   readonly time: ReadonlySignal<number>;
   /** Whether the scissors under the pointer would cut it off. */
   readonly isNearCut: boolean;

@@ -1,6 +1,6 @@
 /** The shapes that nodes and tables share: a value's cell, and a tally's slots. */
 import { Lock } from 'lucide-preact';
-import type { Cell, Tally } from '../../../../src/shared/contract/simulation/views/network.ts';
+import type { Cell, VoteTally } from '../../../../src/shared/contract/simulation/views/network.ts';
 import { memo } from '../../../kit/panel/memo.tsx';
 import { hueOf } from '../../../kit/pictures/tones.tsx';
 
@@ -26,7 +26,11 @@ function DrawnCell({ cell }: { readonly cell: Cell }) {
 }
 
 /** A line marks what is needed. Unless each voter has a slot, yeses fill them from the left, and noes from the right. */
-export function TallySlots({ tally: { yes, no, answers, total, needs, isWithheld, text } }: { readonly tally: Tally }) {
+export function TallySlots({
+  tally: { yes, no, answers, total, needs, isWithheld, text },
+}: {
+  readonly tally: VoteTally;
+}) {
   return (
     <span class="network-tally" data-complete={(yes >= needs && !isWithheld) || undefined}>
       <span>

@@ -9,7 +9,7 @@ export interface Region {
   readonly group?: { readonly name: string; readonly note: string };
 }
 
-export interface Side {
+export interface PartitionSide {
   readonly nodes: readonly number[];
   /** Whether it has the majority, in a system that has voters. */
   readonly heading: Remark | null;
@@ -29,7 +29,7 @@ export function divideIntoRegions({ nodes, groups }: NetworkView): readonly Regi
 }
 
 /** Without a partition, all nodes are on one side. */
-export function listSides(view: NetworkView): readonly Side[] {
+export function listSides(view: NetworkView): readonly PartitionSide[] {
   const ids = view.nodes.map(({ node }) => node);
   const sides = findPartitionSides({ nodes: ids.map((id) => ({ id })), cuts: view.cuts }) ?? [ids];
   return sides.map((nodes) => ({ nodes, heading: sides.length > 1 ? describeSide(nodes, view) : null }));

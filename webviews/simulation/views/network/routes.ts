@@ -1,9 +1,9 @@
 /** The line of a message or a link between two nodes. */
 import type { Flight } from '../../../../src/shared/contract/simulation/views/network.ts';
-import { pointOn, type Line } from '../../../kit/pictures/arrows.ts';
-import { routeMessages, type Route, type Stage } from '../../../kit/pictures/message-routes.ts';
+import { pointOn, type ArrowLine } from '../../../kit/pictures/arrows.ts';
+import { routeMessages, type MessageRoute, type RoutingArea } from '../../../kit/pictures/message-routes.ts';
 import { leadAround } from '../detours.ts';
-import type { Figure } from './figures.ts';
+import type { NodeShape } from './figures.ts';
 import {
   interpolatePoint,
   centerOf,
@@ -39,18 +39,23 @@ const MAX_WITH_DETOURS = 16;
 
 /** What a line has to find its way through. */
 interface Ground {
-  readonly figures: ReadonlyMap<number, Figure>;
+  readonly figures: ReadonlyMap<number, NodeShape>;
   readonly room: Size;
   /** Whether the nodes stand in rows, and not in a ring. */
   readonly hasRows: boolean;
 }
 
 /** Cards of one row are too close for a line between them, so it rises toward the middle of the picture. */
-function arcBetween(from: Figure, to: Figure, { height }: Size, aside: number): (Line & { bend: Point }) | undefined {
+function arcBetween(
+  from: NodeShape,
+  to: NodeShape,
+  { height }: Size,
+  aside: number,
+): (ArrowLine & { bend: Point }) | undefined {
   if (from.isDisc || to.isDisc || from.body.y !== to.body.y) return undefined;
   const [one, other] = [centerOf(from.body), centerOf(to.body)];
   const up = one.y > height / 2 ? -1 : 1;
-  const edgeOf = ({ body }: Figure): number => (up < 0 ? body.y : body.y + body.height) + (up * MARGIN) / 2;
+  const edgeOf = ({ body }: NodeShape): number => (up < 0 ? body.y : body.y + body.height) + (up * MARGIN) / 2;
   // The two directions of a link are arcs of different heights.
   const inset = Math.sign(other.x - one.x) * (one.x < other.x ? LANE : 4 * LANE);
   const start = { x: one.x + inset, y: edgeOf(from) };
@@ -61,14 +66,14 @@ function arcBetween(from: Figure, to: Figure, { height }: Size, aside: number): 
 }
 
 /** Returns the line from the outline of one node to that of the other. */
-function lineBetween(from: Figure, to: Figure, aside: number): Line {
+function lineBetween(from: NodeShape, to: NodeShape, aside: number): ArrowLine {
   const [one, other] = [anchorOf(from, to), anchorOf(to, from)];
   const [start, end] = [interpolatePoint(one, other, 0, aside), interpolatePoint(one, other, 1, aside)];
   return { start: findExitPoint(from, start, end), end: findExitPoint(to, end, start) };
 }
 
 /** Returns the line between the facing sides of two cards, which stays in the gap between their columns. */
-function lineAcrossGap({ body: one }: Figure, { body: other }: Figure, aside: number): Line | undefined {
+function lineAcrossGap({ body: one }: NodeShape, { body: other }: NodeShape, aside: number): ArrowLine | undefined {
   const way = Math.sign(other.x - one.x);
   const sideOf = (body: Rect, toward: number): Point => {
     const { x, y } = centerOf(body);
@@ -79,7 +84,7 @@ function lineAcrossGap({ body: one }: Figure, { body: other }: Figure, aside: nu
 }
 
 /** @param offset how far to the right of the straight line the curve's control point is */
-function curveBetween(from: Figure, to: Figure, offset: number, aside: number): Line {
+function curveBetween(from: NodeShape, to: NodeShape, offset: number, aside: number): ArrowLine {
   const [one, other] = [centerOf(from.body), centerOf(to.body)];
   const bend = interpolatePoint(one, other, 0.5, offset + aside);
   return {
@@ -90,7 +95,7 @@ function curveBetween(from: Figure, to: Figure, offset: number, aside: number): 
 }
 
 /** A card's lines begin toward their other ends, so that they fan out and leave room for their capsules. */
-function anchorOf({ body, isDisc }: Figure, other: Figure): Point {
+function anchorOf({ body, isDisc }: NodeShape, other: NodeShape): Point {
   const { x, y } = centerOf(body);
   if (isDisc) return { x, y };
   const toward = centerOf(other.body);
@@ -99,7 +104,7 @@ function anchorOf({ body, isDisc }: Figure, other: Figure): Point {
 }
 
 /** The point at which a line from a node's middle has passed its body and its label. */
-function findExitPoint({ body, label, isDisc }: Figure, start: Point, end: Point, most = MAX_INSIDE): Point {
+function findExitPoint({ body, label, isDisc }: NodeShape, start: Point, end: Point, most = MAX_INSIDE): Point {
   const pastLabel = label ? (clipSegment(label, start, end, 2)?.[1] ?? 0) : 0;
   return interpolatePoint(
     start,
@@ -109,11 +114,11 @@ function findExitPoint({ body, label, isDisc }: Figure, start: Point, end: Point
 }
 
 /** The nodes' bodies and labels. */
-export function areasOf(figures: ReadonlyMap<number, Figure>): Rect[] {
+export function areasOf(figures: ReadonlyMap<number, NodeShape>): Rect[] {
   return [...figures.values()].flatMap(({ body, label }) => (label ? [body, label] : body));
 }
 
-function crosses(line: Line, figures: readonly Figure[]): boolean {
+function crosses(line: ArrowLine, figures: readonly NodeShape[]): boolean {
   const pieces = line.bend ? PIECES : 1;
   const points = Array.from({ length: pieces + 1 }, (_, index) => pointOn(line, index / pieces));
   return figures.some(({ body, isDisc }) =>
@@ -128,7 +133,12 @@ function crosses(line: Line, figures: readonly Figure[]): boolean {
 }
 
 /** Returns the line between two nodes, which bends around any others if there is room for that. */
-export function routeBetween(fromNode: number, toNode: number, { figures, room, hasRows }: Ground, aside = LANE): Line {
+export function routeBetween(
+  fromNode: number,
+  toNode: number,
+  { figures, room, hasRows }: Ground,
+  aside = LANE,
+): ArrowLine {
   const [from, to] = [figures.get(fromNode)!, figures.get(toNode)!];
   const others =
     figures.size > MAX_WITH_DETOURS ? [] : [...figures.values()].filter((each) => each !== from && each !== to);
@@ -145,7 +155,7 @@ export function routeBetween(fromNode: number, toNode: number, { figures, room, 
   // Both directions of a link take the same way, so that they stay side by side.
   const lanes = [aside, -aside];
   if (!lanes.some((lane) => crosses(lineBetween(from, to, lane), others))) return direct;
-  const isFree = (line: Line | undefined): boolean =>
+  const isFree = (line: ArrowLine | undefined): boolean =>
     line !== undefined && containsPoint({ x: 0, y: 0, ...room }, pointOn(line, 0.5)) && !crosses(line, others);
   const ways = [
     (lane: number) => (from.isDisc || to.isDisc ? undefined : lineAcrossGap(from, to, lane)),
@@ -160,10 +170,10 @@ export function routeBetween(fromNode: number, toNode: number, { figures, room, 
 /** @param hasRows whether the nodes stand in rows, and not in a ring */
 export function routeFlights(
   flights: readonly Flight[],
-  figures: ReadonlyMap<number, Figure>,
-  stage: Stage,
+  figures: ReadonlyMap<number, NodeShape>,
+  stage: RoutingArea,
   hasRows: boolean,
-): Route[] {
-  const lineOf = ({ from, to }: Flight): Line => routeBetween(from, to, { figures, room: stage.room, hasRows });
+): MessageRoute[] {
+  const lineOf = ({ from, to }: Flight): ArrowLine => routeBetween(from, to, { figures, room: stage.room, hasRows });
   return routeMessages(flights, lineOf, { ...stage, obstacles: [...stage.obstacles, ...areasOf(figures)] });
 }

@@ -2,17 +2,17 @@
 import type {
   Flight,
   NetworkView,
-  Story,
+  NetworkStory,
   StoryArrow,
   StoryStep,
 } from '../../../../src/shared/contract/simulation/views/network.ts';
 import type { Tone } from '../../../../src/shared/contract/simulation/views/tone.ts';
 import { groupBy } from '../../../../src/shared/util/group-by.ts';
-import { cutLine, measureLine, pointOn, type Line } from '../../../kit/pictures/arrows.ts';
+import { cutLine, measureLine, pointOn, type ArrowLine } from '../../../kit/pictures/arrows.ts';
 import { centerRectAt, clipSegment, overlaps, type Rect } from '../../../kit/pictures/geometry.ts';
-import { placeLabel, type Candidate } from '../../../kit/pictures/labels.ts';
-import { stopAt, type Route, type Stage } from '../../../kit/pictures/message-routes.ts';
-import type { Figure } from './figures.ts';
+import { placeLabel, type LabelCandidate } from '../../../kit/pictures/labels.ts';
+import { stopAt, type MessageRoute, type RoutingArea } from '../../../kit/pictures/message-routes.ts';
+import type { NodeShape } from './figures.ts';
 import { areasOf, LANE, routeBetween, routeFlights } from './routes.ts';
 
 interface Look {
@@ -21,7 +21,7 @@ interface Look {
   readonly fate: StoryArrow['fate'];
 }
 
-export interface StoryLine extends Look, Line {
+export interface StoryStroke extends Look, ArrowLine {
   readonly isBold: boolean;
   /** Whether one of its nodes has crashed since the message arrived. */
   readonly isFaded: boolean;
@@ -37,7 +37,7 @@ export interface StoryNumber extends Look {
 }
 
 export interface StoryLayout {
-  readonly lines: readonly StoryLine[];
+  readonly lines: readonly StoryStroke[];
   readonly numbers: readonly StoryNumber[];
 }
 
@@ -59,21 +59,21 @@ const SEARCH_STEP = 5;
 const ASIDES = [0, 0.5, -0.5, 1, -1, 1.5, -1.5, 2, -2, 2.5].map((share) => share * SIZE);
 
 export function layOutStory(
-  story: Story | undefined,
-  figures: ReadonlyMap<number, Figure>,
-  { room, obstacles, dividers = [], measure }: Stage,
+  story: NetworkStory | undefined,
+  figures: ReadonlyMap<number, NodeShape>,
+  { room, obstacles, dividers = [], measure }: RoutingArea,
   hasRows: boolean,
 ): StoryLayout {
   const steps = story?.steps ?? [];
   const all = steps.flatMap((step, index) => step.arrows.map((arrow) => ({ ...arrow, step, number: index + 1 })));
   const arrows = all.filter((arrow) => arrow.from > arrow.to || !isMutual(arrow, all));
-  const lineOf = new Map<Numbered, StoryLine>();
+  const lineOf = new Map<Numbered, StoryStroke>();
   for (const [direction, sameWay] of groupBy(arrows, ({ from, to }) => `${from} ${to}`)) {
     const lanes = LANES.map((fates) => sameWay.filter(({ fate }) => fates.includes(fate)));
     for (const [lane, same] of lanes.filter(({ length }) => length > 0).entries()) {
       const { from, to, fate, step } = same.findLast((each) => each.fate === 'arrived') ?? same.at(-1)!;
       const whole = routeBetween(from, to, { figures, room, hasRows }, LANE * (1 + 2 * lane));
-      const line: StoryLine = {
+      const line: StoryStroke = {
         ...shorten(whole, fate, dividers),
         key: `${direction} ${lane}`,
         // A shared line would draw a request in the color of the decision that follows it.
@@ -117,10 +117,10 @@ export function layOutStory(
 export function routeAroundStory(
   view: NetworkView,
   { numbers }: StoryLayout,
-  figures: ReadonlyMap<number, Figure>,
-  stage: Stage,
+  figures: ReadonlyMap<number, NodeShape>,
+  stage: RoutingArea,
   hasRows: boolean,
-): { readonly routes: readonly Route[]; readonly numbers: readonly StoryNumber[] } {
+): { readonly routes: readonly MessageRoute[]; readonly numbers: readonly StoryNumber[] } {
   const flights = listUntoldFlights(view);
   const obstacles = [...stage.obstacles, ...numbers.map(({ box }) => box)];
   const around = routeFlights(flights, figures, { ...stage, obstacles }, hasRows);
@@ -149,14 +149,14 @@ function isMutual({ from, to, step }: Numbered, all: readonly Numbered[]): boole
 }
 
 /** A message that a partition has blocked ends there. */
-function shorten(whole: Line, fate: StoryArrow['fate'], dividers: readonly Line[]): Line {
+function shorten(whole: ArrowLine, fate: StoryArrow['fate'], dividers: readonly ArrowLine[]): ArrowLine {
   if (fate !== 'lost' && fate !== 'missing') return whole;
   const blocked = fate === 'lost' ? dividers.reduce(stopAt, whole) : whole;
   return blocked === whole ? cutLine(whole, REACH[fate]) : blocked;
 }
 
 /** The numbers of steps without messages stand in a column at their node's upper right corner. */
-function numberNodes(steps: readonly StoryStep[], figures: ReadonlyMap<number, Figure>): StoryNumber[] {
+function numberNodes(steps: readonly StoryStep[], figures: ReadonlyMap<number, NodeShape>): StoryNumber[] {
   return steps.flatMap(({ node, tone }, index): StoryNumber | [] => {
     if (node === undefined) return [];
     const { body, isDisc } = figures.get(node)!;
@@ -168,17 +168,17 @@ function numberNodes(steps: readonly StoryStep[], figures: ReadonlyMap<number, F
 }
 
 /** How far from a line the middle of a label has to be, so that the label only touches it. */
-function measureClearance({ start, end }: Line, width: number): number {
+function measureClearance({ start, end }: ArrowLine, width: number): number {
   const [across, down] = [Math.abs(end.x - start.x), Math.abs(end.y - start.y)];
   return (down * width + across * SIZE) / (2 * (Math.hypot(across, down) || 1));
 }
 
 /** @param wanted the best share of the line's way @param offset the best distance to its right */
-function listPlaces(line: Line, wanted: number, width: number, offset: number): Candidate[] {
+function listPlaces(line: ArrowLine, wanted: number, width: number, offset: number): LabelCandidate[] {
   const length = measureLine(line);
   // The arrowhead stays clear, if the line is long enough for that.
   const last = Math.max(length / 2, length - SIZE);
-  const places: Candidate[] = [];
+  const places: LabelCandidate[] = [];
   for (let gone = Math.min(last, SIZE / 2); gone <= last; gone += SEARCH_STEP)
     for (const aside of [...ASIDES, -offset])
       places.push({

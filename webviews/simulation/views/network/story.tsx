@@ -1,5 +1,5 @@
 /** Draws a story: its arrows and their numbers among the nodes, and the key that says what each number stands for. */
-import type { Story } from '../../../../src/shared/contract/simulation/views/network.ts';
+import type { NetworkStory } from '../../../../src/shared/contract/simulation/views/network.ts';
 import { memo } from '../../../kit/panel/memo.tsx';
 import { Arrow } from '../../../kit/pictures/arrow.tsx';
 import { traceHead } from '../../../kit/pictures/arrows.ts';
@@ -41,7 +41,7 @@ export const StoryNumbers = memo(({ numbers }: Pick<StoryLayout, 'numbers'>) => 
   </>
 ));
 
-export const StoryKey = memo(({ story: { title, steps, majority } }: { readonly story: Story }) => (
+export const StoryKey = memo(({ story: { title, steps, majority } }: { readonly story: NetworkStory }) => (
   <div class="story-key">
     <strong>{title}</strong>
     <ol>

@@ -4,7 +4,7 @@ import type {
   NetworkTable,
   NetworkView,
   Reasoning,
-  Story,
+  NetworkStory,
   Strip,
 } from '../../../../src/shared/contract/simulation/views/network.ts';
 import { groupBy } from '../../../../src/shared/util/group-by.ts';
@@ -53,7 +53,7 @@ function describeNode({ name, status, detail, caption, tally, fields = [] }: Net
   return `${name}: ${parts.filter(Boolean).join('; ') || 'idle'}`;
 }
 
-function describeStory({ title, steps, majority }: Story, nameOf: (node: number) => string): string[] {
+function describeStory({ title, steps, majority }: NetworkStory, nameOf: (node: number) => string): string[] {
   const lines = steps.map(({ text, loss, arrows }, index) => {
     const underWay = arrows.filter(({ fate }) => fate === 'in flight').length;
     const remarks = [loss, underWay > 0 && `${underWay} in flight`].filter(Boolean);

@@ -4,12 +4,12 @@ import type { SequenceArrow } from '../../../../src/shared/contract/simulation/v
 import { Arrow, HeldSign } from '../../../kit/pictures/arrow.tsx';
 import { progress } from '../../../kit/pictures/clock.ts';
 import type { Point } from '../../../kit/pictures/geometry.ts';
-import type { Layout, PlacedRow } from './layout.ts';
+import type { SequenceLayout, PlacedRow } from './layout.ts';
 
 interface MessageArrowProps {
   readonly arrow: SequenceArrow;
   readonly row: PlacedRow;
-  readonly layout: Layout;
+  readonly layout: SequenceLayout;
   readonly time: ReadonlySignal<number>;
 }
 
@@ -63,7 +63,7 @@ export function MessageArrow({ arrow, row, layout, time }: MessageArrowProps) {
 /** The way of an overtaken message down to its row, around what its sender has done since. */
 function traceDetour(
   { from, to }: SequenceArrow,
-  layout: Layout,
+  layout: SequenceLayout,
   { x: start, y: line }: Point,
   departure: number,
 ): string {
@@ -82,7 +82,7 @@ function traceDetour(
 }
 
 /** The height of a row's line, or of the gap where the row would be. */
-function heightOfRow(id: number, { rows }: Layout): number {
+function heightOfRow(id: number, { rows }: SequenceLayout): number {
   const { row, y, above } = rows.find((each) => each.row.id >= id)!;
   return row.id === id ? y : y - above - 1;
 }

@@ -5,7 +5,7 @@ import type {
   SequenceView,
 } from '../../../../src/shared/contract/simulation/views/sequence.ts';
 import type { Ruler } from '../../../kit/pictures/text.ts';
-import { layOutBox, laneX, layOutRow, type Box, type RowLayout, type Sheet } from './row-layout.ts';
+import { layOutBox, laneX, layOutRow, type TextBox, type RowLayout, type Sheet } from './row-layout.ts';
 
 export interface PlacedRow extends RowLayout {
   /** The height of its line. */
@@ -13,7 +13,7 @@ export interface PlacedRow extends RowLayout {
 }
 
 /** A stretch of a lifeline. */
-export interface Span {
+export interface LifelineSpan {
   readonly state: LaneState;
   readonly top: number;
   readonly bottom: number;
@@ -21,12 +21,12 @@ export interface Span {
 
 export interface PlacedLane {
   readonly x: number;
-  readonly name: Box;
-  readonly status: Box | null;
-  readonly spans: readonly Span[];
+  readonly name: TextBox;
+  readonly status: TextBox | null;
+  readonly spans: readonly LifelineSpan[];
 }
 
-export interface Layout {
+export interface SequenceLayout {
   readonly sheet: Sheet;
   readonly lanes: readonly PlacedLane[];
   readonly rows: readonly PlacedRow[];
@@ -56,14 +56,14 @@ const OMISSION: SequenceRow = {
 /** Heads a diagram without its minor rows, in which replies would otherwise seem to come unasked. */
 const ABRIDGED: SequenceRow = { ...OMISSION, id: -1, remark: { text: 'Some messages aren’t shown', tone: 'plain' } };
 
-export function layOut(view: SequenceView, width: number, height: number, ruler: Ruler): Layout {
+export function layOut(view: SequenceView, width: number, height: number, ruler: Ruler): SequenceLayout {
   const sheet = { width, lanes: view.lanes.length, ruler };
   const isWide = width >= Math.max(MIN_WIDTH_FOR_LARGE_TEXT, sheet.lanes * MIN_LANE_FOR_LARGE_TEXT);
   const large = isWide && layOutOn({ ...sheet, font: 'note' }, view, height);
   return large && large.isComplete ? large : layOutOn({ ...sheet, font: 'small' }, view, height);
 }
 
-function layOutOn(sheet: Sheet, view: SequenceView, height: number): Layout {
+function layOutOn(sheet: Sheet, view: SequenceView, height: number): SequenceLayout {
   const room = sheet.width / sheet.lanes - MARGIN;
   const ends = view.lanes.map(({ name, status }, lane) => {
     const x = laneX(lane, sheet);
@@ -81,7 +81,10 @@ function layOutOn(sheet: Sheet, view: SequenceView, height: number): Layout {
   const noted = major.length < all.length ? [layOutRow(ABRIDGED, sheet), ...major] : major;
   const isComplete = heightOf(noted) <= space;
   const rows = stack(isComplete ? noted : shorten(major, space, sheet), top + MARGIN / 2, space);
-  const widened = (box: Box): Box => ({ ...box, width: Math.max(box.width, Math.min(room, box.width + 4 * MARGIN)) });
+  const widened = (box: TextBox): TextBox => ({
+    ...box,
+    width: Math.max(box.width, Math.min(room, box.width + 4 * MARGIN)),
+  });
   const lanes = ends.map(({ x, name, status }, lane) => ({
     x,
     name: { ...widened(name), y: top / 2 + 1, height: top - MARGIN },
@@ -133,8 +136,8 @@ function stack(rows: readonly RowLayout[], top: number, space: number): PlacedRo
   });
 }
 
-function spansOf(lane: number, rows: readonly PlacedRow[], top: number, bottom: number): Span[] {
-  const changes: Omit<Span, 'bottom'>[] = [{ state: 'up', top }];
+function spansOf(lane: number, rows: readonly PlacedRow[], top: number, bottom: number): LifelineSpan[] {
+  const changes: Omit<LifelineSpan, 'bottom'>[] = [{ state: 'up', top }];
   for (const { row, y, marks } of rows) {
     const state = row.states[lane] ?? 'up';
     if (state !== changes.at(-1)!.state) changes.push({ state, top: y + (marks.get(lane)?.y ?? 0) });

@@ -1,5 +1,9 @@
 /** Places the texts of one row so that none covers another. Heights are relative to the row's line. */
-import type { SequenceArrow, Mark, SequenceRow } from '../../../../src/shared/contract/simulation/views/sequence.ts';
+import type {
+  SequenceArrow,
+  LifelineMark,
+  SequenceRow,
+} from '../../../../src/shared/contract/simulation/views/sequence.ts';
 import type { Remark, Tone } from '../../../../src/shared/contract/simulation/views/tone.ts';
 import { groupBy } from '../../../../src/shared/util/group-by.ts';
 import { overlaps, type Rect } from '../../../kit/pictures/geometry.ts';
@@ -15,7 +19,7 @@ export interface Sheet {
 }
 
 /** A text with its padding. `x` and `y` are its center. */
-export interface Box extends Paragraph {
+export interface TextBox extends Paragraph {
   readonly x: number;
   readonly y: number;
   readonly tone: Tone;
@@ -27,10 +31,10 @@ export interface RowLayout {
   /**
    * The row's labels: one for each side on which the row has arrows, if there is room, and one beside each timestamp.
    */
-  readonly labels: readonly Box[];
+  readonly labels: readonly TextBox[];
   /** The boxes of the row's marks, by lane. */
-  readonly marks: ReadonlyMap<number, Box>;
-  readonly remark: Box | null;
+  readonly marks: ReadonlyMap<number, TextBox>;
+  readonly remark: TextBox | null;
   /** How far below the row's line each arrow runs. */
   readonly drops: readonly number[];
   readonly above: number;
@@ -55,7 +59,7 @@ export function laneX(lane: number, { width, lanes }: Sheet): number {
  * Wraps a text to at most `room`, and centers it on `x` as far as the sheet's edges allow.
  * @param slack how much of the room to leave free, if the words allow it
  */
-export function layOutBox({ text, tone }: Remark, x: number, room: number, sheet: Sheet, slack = 0): Box {
+export function layOutBox({ text, tone }: Remark, x: number, room: number, sheet: Sheet, slack = 0): TextBox {
   const inner = Math.min(room, sheet.width - 2) - 2 * PADDING;
   // A long word may use up the padding, which is better than breaking it.
   const { lines, width, height } = wrapText(text, sheet.font, inner - slack, sheet.ruler, inner + 2 * PADDING);
@@ -66,7 +70,7 @@ export function layOutBox({ text, tone }: Remark, x: number, room: number, sheet
   );
 }
 
-function moveWithinSheet(box: Box, x: number, { width }: Sheet): Box {
+function moveWithinSheet(box: TextBox, x: number, { width }: Sheet): TextBox {
   const half = box.width / 2 + 1;
   return { ...box, x: Math.max(half, Math.min(width - half, x)) };
 }
@@ -119,7 +123,7 @@ function stagger({ arrows }: SequenceRow, level: RowLayout['marks']): Pick<RowLa
 }
 
 /** A mark may reach into the neighboring lanes, unless they have marks of their own. */
-function placeMark(mark: Mark, { marks, arrows }: SequenceRow, sheet: Sheet): Box {
+function placeMark(mark: LifelineMark, { marks, arrows }: SequenceRow, sheet: Sheet): TextBox {
   const x = laneX(mark.lane, sheet);
   const laneWidth = sheet.width / sheet.lanes;
   if (mark.stamp !== undefined && laneWidth >= MIN_LANE_FOR_STAMPS) {
@@ -132,7 +136,7 @@ function placeMark(mark: Mark, { marks, arrows }: SequenceRow, sheet: Sheet): Bo
 }
 
 /** The text of a timestamp stands on the side that its message doesn't take, or else on the outer one. */
-function placeNote(mark: Mark, stamp: Box, { arrows: [arrow] }: SequenceRow, sheet: Sheet): Box {
+function placeNote(mark: LifelineMark, stamp: TextBox, { arrows: [arrow] }: SequenceRow, sheet: Sheet): TextBox {
   const other = arrow ? arrow.from + arrow.to - mark.lane : (mark.concurrentWith?.lane ?? sheet.lanes / 2);
   const box = layOutBox(
     { ...mark, text: mark.text.replace(': ', '\n') },
@@ -147,7 +151,11 @@ function placeNote(mark: Mark, stamp: Box, { arrows: [arrow] }: SequenceRow, she
   );
 }
 
-function placeArrowLabels({ label, arrows, states }: SequenceRow, marks: readonly Box[], sheet: Sheet): readonly Box[] {
+function placeArrowLabels(
+  { label, arrows, states }: SequenceRow,
+  marks: readonly TextBox[],
+  sheet: Sheet,
+): readonly TextBox[] {
   if (!label) return [];
   const sides = [...groupBy(arrows, ({ from, to }) => from < to).values()];
   const isInFlight = arrows.every(({ fate }) => fate === 'in-flight');
@@ -158,12 +166,17 @@ function placeArrowLabels({ label, arrows, states }: SequenceRow, marks: readonl
 }
 
 /** The stretch of its row that a box takes. Within a row, only the horizontal distance counts. */
-function spanOf({ x, width }: Box): Rect {
+function spanOf({ x, width }: TextBox): Rect {
   return { x: x - width / 2, y: 0, width, height: 1 };
 }
 
 /** A label stands on its line, near the lane that its arrows share. If marks are in the way, it stands above them. */
-function placeArrowLabel(label: Remark, arrows: readonly SequenceArrow[], marks: readonly Box[], sheet: Sheet): Box {
+function placeArrowLabel(
+  label: Remark,
+  arrows: readonly SequenceArrow[],
+  marks: readonly TextBox[],
+  sheet: Sheet,
+): TextBox {
   const { from, to } = arrows[0]!;
   const [hub, other] = arrows.every((arrow) => arrow.from === from) ? [from, to] : [to, from];
   const direction = Math.sign(other - hub);

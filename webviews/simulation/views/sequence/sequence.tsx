@@ -7,8 +7,8 @@ import { ColumnGaps } from '../gaps.tsx';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../../../kit/pictures/size.ts';
 import { MessageArrow } from './arrow.tsx';
-import { layOut, type Layout, type PlacedRow } from './layout.ts';
-import { layOutBox, type Box } from './row-layout.ts';
+import { layOut, type SequenceLayout, type PlacedRow } from './layout.ts';
+import { layOutBox, type TextBox } from './row-layout.ts';
 
 export function Sequence({ view, time }: ViewProps<SequenceView>) {
   const ref = useRef<HTMLDivElement>(null);
@@ -24,7 +24,7 @@ export function Sequence({ view, time }: ViewProps<SequenceView>) {
 
 interface DiagramProps {
   readonly view: SequenceView;
-  readonly layout: Layout;
+  readonly layout: SequenceLayout;
   readonly time: ReadonlySignal<number>;
 }
 
@@ -79,7 +79,7 @@ function Backdrop({
   layout,
 }: {
   readonly row: PlacedRow;
-  readonly layout: Layout;
+  readonly layout: SequenceLayout;
 }) {
   const { repeatsFrom } = row;
   const across = { x: 3, width: layout.sheet.width - 6, rx: 4 };
@@ -94,7 +94,7 @@ function Backdrop({
 }
 
 /** Rings two concurrent events, and joins them with a dotted line, unlike any message's. */
-function Concurrency({ row: { row, marks, y }, layout }: { readonly row: PlacedRow; readonly layout: Layout }) {
+function Concurrency({ row: { row, marks, y }, layout }: { readonly row: PlacedRow; readonly layout: SequenceLayout }) {
   const later = row.marks.find((mark) => mark.concurrentWith);
   const { lane, stamp } = later?.concurrentWith ?? {};
   const earlier = layout.rows.find((each) => each.row.marks.some((mark) => mark.lane === lane && mark.stamp === stamp));
@@ -122,7 +122,7 @@ function Concurrency({ row: { row, marks, y }, layout }: { readonly row: PlacedR
 
 interface TextProps {
   readonly kind: 'name' | 'status' | 'label' | 'mark' | 'remark' | 'link';
-  readonly box: Box | null;
+  readonly box: TextBox | null;
   /** The height of a line. */
   readonly line: number;
 }

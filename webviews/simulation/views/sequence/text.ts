@@ -1,5 +1,9 @@
 /** A sequence diagram in words: a line for each row, and one for the present state. */
-import type { Mark, SequenceRow, SequenceView } from '../../../../src/shared/contract/simulation/views/sequence.ts';
+import type {
+  LifelineMark,
+  SequenceRow,
+  SequenceView,
+} from '../../../../src/shared/contract/simulation/views/sequence.ts';
 import { groupBy } from '../../../../src/shared/util/group-by.ts';
 import { listed } from '../../../../src/shared/util/text.ts';
 
@@ -33,7 +37,7 @@ function describeRow({ label, arrows, marks, remark }: SequenceRow, namesOf: Nam
   return (remark ? [...parts, remark.text] : parts).join('; ');
 }
 
-function describeMarks(marks: readonly Mark[], namesOf: NamesOf): readonly string[] {
+function describeMarks(marks: readonly LifelineMark[], namesOf: NamesOf): readonly string[] {
   return [...groupBy(marks, ({ text }) => text)].map(
     ([text, same]) => `${namesOf(same.map(({ lane }) => lane))} [${text}]`,
   );

@@ -2,7 +2,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { reducedMotion } from '../../../kit/accessibility/motion.ts';
 
-export interface Clock {
+export interface FeedClock {
   readonly time: ReadonlySignal<number>;
   readonly crossing: number;
 }
@@ -14,7 +14,7 @@ const STAGGER = 0.17;
 const isStill = reducedMotion();
 
 /** @param share its rate against that of the busiest branch */
-export function Feed({ share, index, time, crossing }: Clock & { readonly share: number; readonly index: number }) {
+export function Feed({ share, index, time, crossing }: FeedClock & { readonly share: number; readonly index: number }) {
   const length = Math.ceil(share * MAX_DOTS);
   const progress = index * STAGGER + (isStill.value ? 0 : (2 * time.value) / crossing);
   return (

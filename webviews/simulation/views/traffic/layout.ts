@@ -1,7 +1,7 @@
 /** The geometry of the traffic view: its direction, the lanes of a wire, and the dots on them. */
-import type { Group, Mark, Wire } from '../../../../src/shared/contract/simulation/views/traffic.ts';
+import type { Group, RequestMark, Wire } from '../../../../src/shared/contract/simulation/views/traffic.ts';
 
-export interface Layout {
+export interface TrafficLayout {
   /** Whether requests travel down instead of to the right. */
   readonly isStacked: boolean;
   readonly wireLength: number;
@@ -20,7 +20,7 @@ const STACKED = { minWire: 44, maxWire: 110, neededHeight: 360 };
 /** On a wire this long, a breaker is drawn large, in a box of its own. */
 export const LONG_WIRE = 250;
 
-export function layOut(width: number, height: number, stations: number): Layout {
+export function layOut(width: number, height: number, stations: number): TrafficLayout {
   const spare = width - Math.max(MIN_WIDTH.overall, MIN_WIDTH.perStation * stations);
   if (spare >= 0) {
     const wireLength = Math.round(Math.min(width / (2 * stations), Math.max(MIN_WIRE, width / 6)));
@@ -34,8 +34,8 @@ export function layOut(width: number, height: number, stations: number): Layout 
 /** The lanes' positions across a wire, and its breadth. An open breaker's lever needs the room before the first. */
 export const ACROSS = { sent: 20, bounced: 38, returned: 56, breadth: 64 } as const;
 
-export interface Dot {
-  readonly mark: Mark;
+export interface RequestDot {
+  readonly mark: RequestMark;
   /** The dot's position on the lane at time 0, from 0 to 1. */
   readonly offset: number;
   /** The dot's distance from the lane, in a flood. */
@@ -46,7 +46,7 @@ export interface Lane {
   readonly kind: 'sent' | 'bounced' | 'returned';
   readonly from: number;
   readonly to: number;
-  readonly dots: readonly Dot[];
+  readonly dots: readonly RequestDot[];
 }
 
 /** The two contacts of a breaker, along its wire. */
@@ -86,7 +86,7 @@ export function layOutLanes({ sent, returned, breaker, isFlood }: Wire, length: 
   ];
 }
 
-const abreast = (dot: Dot): Dot[] => [-12, 0, 12].map((aside) => ({ ...dot, aside }));
+const abreast = (dot: RequestDot): RequestDot[] => [-12, 0, 12].map((aside) => ({ ...dot, aside }));
 
 const totalOf = (groups: readonly Group[]): number => groups.reduce((sum, { amount }) => sum + amount, 0);
 
@@ -94,7 +94,7 @@ const DOT_SPACING = 13;
 const GOLDEN_RATIO = 1.618034;
 
 /** Places fill in a fixed, scattered order, so a change of rate adds or removes dots and moves none. */
-function placeDots(groups: readonly Group[], length: number, fullRate: number): Dot[] {
+function placeDots(groups: readonly Group[], length: number, fullRate: number): RequestDot[] {
   const count = Math.max(groups.length, Math.floor(length / DOT_SPACING));
   const rankOf = (index: number): number => ((index + 1) * GOLDEN_RATIO) % 1;
   const free = Array.from({ length: count }, (_, index) => index).sort((one, other) => rankOf(one) - rankOf(other));

@@ -1,9 +1,9 @@
 /** The signs of the traffic view. They are drawn, because fonts differ too much at this size. */
-import type { Group, Mark } from '../../../../src/shared/contract/simulation/views/traffic.ts';
+import type { Group, RequestMark } from '../../../../src/shared/contract/simulation/views/traffic.ts';
 import type { Remark } from '../../../../src/shared/contract/simulation/views/tone.ts';
 import { memo } from '../../../kit/panel/memo.tsx';
 
-const SIGNS: Readonly<Partial<Record<Mark, string>>> = {
+const SIGNS: Readonly<Partial<Record<RequestMark, string>>> = {
   success: 'M-2.6 0l1.9 2 3.3-4',
   degraded: 'M-2.4 0h4.8',
   failure: 'M-2.2-2.2l4.4 4.4m0-4.4l-4.4 4.4',
@@ -15,7 +15,7 @@ const SIGNS: Readonly<Partial<Record<Mark, string>>> = {
 };
 
 interface MarkProps {
-  readonly mark: Mark;
+  readonly mark: RequestMark;
   /** A slot is square, and a request is round. */
   readonly isSlot?: boolean;
 }

@@ -1,8 +1,14 @@
 /** A station with what it holds: queues, slots, supplies, and branches against their limit. */
-import type { Branches, Meter, Part, Pool, Station } from '../../../../src/shared/contract/simulation/views/traffic.ts';
+import type {
+  Branches,
+  Meter,
+  StationPartView,
+  Pool,
+  Station,
+} from '../../../../src/shared/contract/simulation/views/traffic.ts';
 import { memo } from '../../../kit/panel/memo.tsx';
 import { Icon, ICONS } from '../icons.ts';
-import { Feed, type Clock } from './feed.tsx';
+import { Feed, type FeedClock } from './feed.tsx';
 import { Amounts, Cell, StatusText } from './marks.tsx';
 
 /** Up to this many slots are drawn large. */
@@ -19,7 +25,7 @@ const widthOf = (share: number): { width: string } => ({ width: `${100 * share}%
 export function StationBox({
   station: { name, node, icon, status, note, parts },
   ...clock
-}: { readonly station: Station } & Clock) {
+}: { readonly station: Station } & FeedClock) {
   return (
     <div class="traffic-station node-box" data-tone={status.tone} data-node={node}>
       <div class="traffic-heading">
@@ -37,7 +43,7 @@ export function StationBox({
 
 const StationPart = memo(DrawnPart);
 
-function DrawnPart({ part, ...clock }: { readonly part: Part } & Clock) {
+function DrawnPart({ part, ...clock }: { readonly part: StationPartView } & FeedClock) {
   if (part.kind === 'branches') return <BranchRows part={part} {...clock} />;
   return part.kind === 'meter' ? <MeterBar meter={part} /> : <PoolCells pool={part} />;
 }
@@ -73,7 +79,7 @@ function MeterBar({ meter: { title, share, status } }: { readonly meter: Meter }
   );
 }
 
-function BranchRows({ part: { limit, excess, slots, branches }, ...clock }: { readonly part: Branches } & Clock) {
+function BranchRows({ part: { limit, excess, slots, branches }, ...clock }: { readonly part: Branches } & FeedClock) {
   const busiest = Math.max(1, ...branches.map(({ rate = 0 }) => rate));
   const reach = slots ? TRACK_CELLS / slots : MAX_LOAD;
   return (

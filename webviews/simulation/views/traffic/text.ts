@@ -2,7 +2,7 @@
 import type {
   Chart,
   Group,
-  Part,
+  StationPartView,
   Station,
   TrafficView,
   Wire,
@@ -33,7 +33,7 @@ function describeWire({ sent, returned, breaker }: Wire, to: string): string[] {
   return breaker ? [traffic, `${breaker.status.text}: ${breaker.note}`] : [traffic];
 }
 
-function describePart(part: Part): string {
+function describePart(part: StationPartView): string {
   if (part.kind === 'meter') return `${part.title}: ${part.status.text}`;
   if (part.kind !== 'branches') return `${part.title}: ${listGroups(part.groups) || 'empty'}`;
   const namesByStatus = new Map<string, string[]>();

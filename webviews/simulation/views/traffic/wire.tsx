@@ -1,17 +1,31 @@
 /** A wire: requests travel to a station, and come back answered, or bounce. A breaker is a switch in it. */
 import type { ReadonlySignal } from '@preact/signals';
 import { useRef } from 'preact/hooks';
-import type { Breaker, Mark, TrafficView, Wire } from '../../../../src/shared/contract/simulation/views/traffic.ts';
+import type {
+  Breaker,
+  RequestMark,
+  TrafficView,
+  Wire,
+} from '../../../../src/shared/contract/simulation/views/traffic.ts';
 import { memo } from '../../../kit/panel/memo.tsx';
 import { reducedMotion } from '../../../kit/accessibility/motion.ts';
 import { useClock } from '../../../kit/pictures/clock.ts';
-import { ACROSS, contactsOn, layOutLanes, LONG_WIRE, positionOn, TURN, type Lane, type Layout } from './layout.ts';
+import {
+  ACROSS,
+  contactsOn,
+  layOutLanes,
+  LONG_WIRE,
+  positionOn,
+  TURN,
+  type Lane,
+  type TrafficLayout,
+} from './layout.ts';
 import { Amounts, Cell, Shape, StatusText } from './marks.tsx';
 
 interface Props {
   readonly wire: Wire;
   readonly view: TrafficView;
-  readonly layout: Layout;
+  readonly layout: TrafficLayout;
   readonly time: ReadonlySignal<number>;
 }
 
@@ -105,7 +119,7 @@ function Dots({
   );
 }
 
-const Dot = memo(({ mark }: { readonly mark: Mark }) => (
+const Dot = memo(({ mark }: { readonly mark: RequestMark }) => (
   <g class="traffic-dot">
     <Shape mark={mark} />
   </g>

@@ -1,5 +1,5 @@
 /** Draws the windows view. Its drawings stretch with the grid, and all lines of one tone are a single path. */
-import type { Lane, Reading, WindowsView } from '../../../../src/shared/contract/simulation/views/windows.ts';
+import type { Lane, WindowReading, WindowsView } from '../../../../src/shared/contract/simulation/views/windows.ts';
 import type { ViewProps } from '../props.ts';
 
 /** The width of a window, and the height of each drawing. */
@@ -37,7 +37,8 @@ export function Windows({ view }: ViewProps<WindowsView>) {
       positions: some.map(({ at }) => at),
     })),
   ];
-  const inflow = (readings: readonly Reading[]): string => readings.map(({ at, readAt }) => curve(at, readAt)).join('');
+  const inflow = (readings: readonly WindowReading[]): string =>
+    readings.map(({ at, readAt }) => curve(at, readAt)).join('');
   return (
     <div class="windows-view" style={{ '--windows': windows.length }}>
       <div class="windows-axis">

@@ -1,9 +1,9 @@
 /** Recognizes two names for one value. Using one for the other is no mistake. */
 import type { Node } from '@babel/types';
-import { endOf, isMethod, memberName, nameOf, startOf, type Source, type Spot } from '../syntax.ts';
+import { endOf, isMethod, memberName, nameOf, startOf, type ParsedSource, type SyntaxPath } from '../syntax.ts';
 
 /** Whether a field surely has the same value at this place as an expression, such as `context.store` or `store`. */
-export function isAlias(field: string, expression: string, spot: Spot, source: Source): boolean {
+export function isAlias(field: string, expression: string, spot: SyntaxPath, source: ParsedSource): boolean {
   const local = findDeclaration(expression, spot, source);
   if (local?.origin === `this.${field}` && isUndisturbed(source.text.slice(local.end, startOf(spot.node)), field, spot))
     return true;
@@ -19,7 +19,7 @@ export function isAlias(field: string, expression: string, spot: Spot, source: S
 }
 
 /** Everything that is assigned to a field. */
-function findAssignedValues(field: string, source: Source): readonly Spot[] {
+function findAssignedValues(field: string, source: ParsedSource): readonly SyntaxPath[] {
   const isField = (node: Node): boolean => source.textOf(node) === `this.${field}`;
   return source.spots.flatMap(({ node, around }) => {
     if (node.type === 'AssignmentExpression' && isField(node.left)) return [{ node: node.right, around }];
@@ -32,8 +32,8 @@ function findAssignedValues(field: string, source: Source): readonly Spot[] {
 /** Where a constant in a block around this place has its value from. */
 function findDeclaration(
   name: string,
-  { around }: Spot,
-  source: Source,
+  { around }: SyntaxPath,
+  source: ParsedSource,
 ): { readonly origin: string; readonly end: number } | undefined {
   const declarators = around
     .flatMap((node) => (node.type === 'BlockStatement' ? node.body : []))
@@ -49,7 +49,7 @@ function findDeclaration(
 }
 
 /** Whether the field can't have changed in this code: nothing waits, calls, repeats, or assigns to it. */
-function isUndisturbed(between: string, field: string, { around }: Spot): boolean {
+function isUndisturbed(between: string, field: string, { around }: SyntaxPath): boolean {
   if (around.some(({ type }) => /^(For|While|DoWhile)/.test(type))) return false;
   return !/\bawait\b|=>|\bfunction\b|\bthis\.[#\w]+\([^]*;/.test(between) && !between.includes(`this.${field}`);
 }

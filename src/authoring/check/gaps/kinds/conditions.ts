@@ -1,8 +1,8 @@
 /** Conditions that are slightly wrong, inverted or missing. */
 import type { BinaryExpression, LogicalExpression } from '@babel/types';
-import { rangeOf, draftReplacement, type Draft } from '../change.ts';
-import { endOf, startOf, type Source } from '../syntax.ts';
-import type { Kind } from './kind.ts';
+import { rangeOf, draftReplacement, type ProposedChange } from '../change.ts';
+import { endOf, startOf, type ParsedSource } from '../syntax.ts';
+import type { MutationKind } from './kind.ts';
 
 const NEIGHBORS: Readonly<Record<string, string>> = {
   '<': '<=',
@@ -13,14 +13,14 @@ const NEIGHBORS: Readonly<Record<string, string>> = {
   '!==': '===',
 };
 
-export const missTheBoundary: Kind = ({ node }, source) => {
+export const missTheBoundary: MutationKind = ({ node }, source) => {
   if (node.type !== 'BinaryExpression') return [];
   const neighbor = NEIGHBORS[node.operator];
   return neighbor === undefined ? [] : [withOperator(node, neighbor, source)];
 };
 
 /** `a && b` becomes `a || b`, `a` and `b`. */
-export const weakenCondition: Kind = ({ node }, source) => {
+export const weakenCondition: MutationKind = ({ node }, source) => {
   if (node.type !== 'LogicalExpression') return [];
   const alone = [node.left, node.right].map((part) => draftReplacement(node, source.textOf(part)));
   if (node.operator === '??') return alone;
@@ -28,10 +28,10 @@ export const weakenCondition: Kind = ({ node }, source) => {
 };
 
 /** Ignores a condition, inverts it, or forgets the `else`. */
-export const dropCondition: Kind = ({ node }, source) => {
+export const dropCondition: MutationKind = ({ node }, source) => {
   if (node.type !== 'IfStatement') return [];
   const { test, consequent, alternate } = node;
-  const otherwise: Draft = alternate
+  const otherwise: ProposedChange = alternate
     ? {
         edits: [{ start: endOf(consequent), end: endOf(alternate), text: '' }],
         shown: { start: endOf(consequent), end: endOf(alternate) },
@@ -45,17 +45,21 @@ export const dropCondition: Kind = ({ node }, source) => {
   return [draftReplacement(test, `!(${source.textOf(test)})`), otherwise];
 };
 
-export const chooseOneBranch: Kind = ({ node }, source) =>
+export const chooseOneBranch: MutationKind = ({ node }, source) =>
   node.type === 'ConditionalExpression'
     ? [node.consequent, node.alternate].map((part) => draftReplacement(node, source.textOf(part)))
     : [];
 
-export const dropNot: Kind = ({ node }, source) =>
+export const dropNot: MutationKind = ({ node }, source) =>
   node.type === 'UnaryExpression' && node.operator === '!'
     ? [draftReplacement(node, source.textOf(node.argument))]
     : [];
 
-function withOperator(node: BinaryExpression | LogicalExpression, other: string, { text }: Source): Draft {
+function withOperator(
+  node: BinaryExpression | LogicalExpression,
+  other: string,
+  { text }: ParsedSource,
+): ProposedChange {
   const start = text.indexOf(node.operator, endOf(node.left));
   return { edits: [{ start, end: start + node.operator.length, text: other }], shown: rangeOf(node) };
 }

@@ -1,5 +1,5 @@
-import type { Draft } from '../change.ts';
-import type { Source, Spot } from '../syntax.ts';
+import type { ProposedChange } from '../change.ts';
+import type { ParsedSource, SyntaxPath } from '../syntax.ts';
 
 /** A kind of mistake, as a function that lists the ways to make it at one place in the code. */
-export type Kind = (spot: Spot, source: Source) => readonly Draft[];
+export type MutationKind = (spot: SyntaxPath, source: ParsedSource) => readonly ProposedChange[];

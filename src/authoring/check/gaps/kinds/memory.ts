@@ -1,8 +1,8 @@
 /** Programs that forget too early or remember too long, and loops that give up. */
 import type { Node } from '@babel/types';
-import { draftInsertion, rangeOf, draftReplacement, type Draft } from '../change.ts';
+import { draftInsertion, rangeOf, draftReplacement, type ProposedChange } from '../change.ts';
 import { endOf, isMethod, memberName, nameOf, startOf } from '../syntax.ts';
-import type { Kind } from './kind.ts';
+import type { MutationKind } from './kind.ts';
 
 /** Only tests with more rounds than this notice the change. */
 const MAX_ROUNDS = 100;
@@ -10,7 +10,7 @@ const MAX_ENTRIES = 500;
 const LONGEST_MEMORY = '3_600_000';
 
 /** A loop that gives up: a retry, or a walk through a list. */
-export const giveUp: Kind = ({ node, around: [parent] }) => {
+export const giveUp: MutationKind = ({ node, around: [parent] }) => {
   if (parent?.type !== 'BlockStatement' || !('body' in node) || !/^(For|While|DoWhile)/.test(node.type)) return [];
   const body = node.body as Node;
   const leave = `if (++rounds > ${MAX_ROUNDS}) break;`;
@@ -30,14 +30,14 @@ export const giveUp: Kind = ({ node, around: [parent] }) => {
 };
 
 /** Drops the oldest entry if there are many, or every entry after a while. */
-export const forgetEntries: Kind = ({ node, around: [parent] }, source) => {
+export const forgetEntries: MutationKind = ({ node, around: [parent] }, source) => {
   if (node.type !== 'ExpressionStatement' || node.expression.type !== 'CallExpression') return [];
   const { callee, arguments: values } = node.expression;
   if (callee.type !== 'MemberExpression' || !values[0]) return [];
   const kind = source.collections.get(memberName(lastOf(callee.object)) ?? '');
   const owner = source.textOf(callee.object);
   const key = source.textOf(values[0]);
-  const then = (text: string, becomes: string): Draft => ({
+  const then = (text: string, becomes: string): ProposedChange => ({
     edits:
       parent?.type === 'BlockStatement' || parent?.type === 'SwitchCase'
         ? [draftInsertion(endOf(node), ` ${text}`)]
@@ -67,7 +67,7 @@ export const forgetEntries: Kind = ({ node, around: [parent] }, source) => {
 };
 
 /** Drops old entries of lists and records that are copied for each new entry. */
-export const keepTheLast: Kind = ({ node }, source) => {
+export const keepTheLast: MutationKind = ({ node }, source) => {
   const most = `.slice(-${MAX_ENTRIES})`;
   const becomes = `keeps the last ${MAX_ENTRIES}`;
   const whole = source.textOf(node);
@@ -79,7 +79,7 @@ export const keepTheLast: Kind = ({ node }, source) => {
 };
 
 /** Asks once and remembers the answer for good. */
-export const rememberAnswers: Kind = ({ node, around }, source) => {
+export const rememberAnswers: MutationKind = ({ node, around }, source) => {
   if (node.type !== 'AwaitExpression' || node.argument.type !== 'CallExpression') return [];
   if (around[0]?.type === 'ExpressionStatement') return [];
   const { callee, arguments: values } = node.argument;
@@ -99,7 +99,7 @@ export const rememberAnswers: Kind = ({ node, around }, source) => {
 };
 
 /** Makes all keys of a collection share one entry. */
-export const shareEntry: Kind = ({ node }, source) => {
+export const shareEntry: MutationKind = ({ node }, source) => {
   if (!/^Class(Private)?Property$|^VariableDeclarator$/.test(node.type)) return [];
   const name = nameOf(node);
   if (name === undefined || source.collections.get(name) !== 'keyed') return [];

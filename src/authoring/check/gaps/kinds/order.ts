@@ -1,6 +1,6 @@
 /** Decides whether the order of two statements matters. */
 import type { Expression, Node, Statement } from '@babel/types';
-import { isFunction, memberName, spotsBelow, type Source } from '../syntax.ts';
+import { isFunction, memberName, spotsBelow, type ParsedSource } from '../syntax.ts';
 
 /** The variables, fields and keys of a store that a statement uses. */
 interface Effects {
@@ -12,7 +12,7 @@ interface Effects {
  * Whether the order of two statements may matter. If one of them waits, swapping them changes the moment at which the
  * other takes effect, and other code may see that.
  */
-export function isOrdered(first: Statement, second: Statement, source: Source): boolean {
+export function isOrdered(first: Statement, second: Statement, source: ParsedSource): boolean {
   if ([first, second].some((statement) => /\bawait\b/.test(source.textOf(statement)))) return true;
   const [one, other] = [collectEffects(first, source), collectEffects(second, source)];
   return (
@@ -23,7 +23,7 @@ export function isOrdered(first: Statement, second: Statement, source: Source): 
 const MUTATING = /^(add|clear|delete|pop|push|set|shift|sort|splice|unshift)$/;
 
 /** Collects what a statement uses, including through the functions of the same file that it calls. */
-function collectEffects(statement: Node, source: Source): Effects {
+function collectEffects(statement: Node, source: ParsedSource): Effects {
   const touched = new Set<string>();
   const written = new Set<string>();
   const open: Node[] = [statement];

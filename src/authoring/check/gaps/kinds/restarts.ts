@@ -1,13 +1,14 @@
 /** Mistakes that show only after a restart. A test finds them if it goes on after the crash, with a request or another crash. */
 import type { ClassBody, ClassMethod, Node } from '@babel/types';
-import { draftInsertion, rangeOf, type Draft, type Edit } from '../change.ts';
-import { endOf, memberName, spotsBelow, startOf, type Source, type Spot } from '../syntax.ts';
-import type { Kind } from './kind.ts';
+import type { TextEdit } from '../../../../shared/util/text-positions.ts';
+import { draftInsertion, rangeOf, type ProposedChange } from '../change.ts';
+import { endOf, memberName, spotsBelow, startOf, type ParsedSource, type SyntaxPath } from '../syntax.ts';
+import type { MutationKind } from './kind.ts';
 
 const RESTARTED = '(this as any).hasRestarted';
 
 /** Ignores calls of a method, or one kind of message. */
-export const ignoreAfterRestart: Kind = (spot, source) => {
+export const ignoreAfterRestart: MutationKind = (spot, source) => {
   const entrance = findHandlerStart(spot.node, source);
   if (!entrance) return [];
   const shown = { start: startOf(spot.node), end: entrance };
@@ -19,7 +20,7 @@ export const ignoreAfterRestart: Kind = (spot, source) => {
 };
 
 /** A mutation that skips a `sync()` once the node has restarted. Only a second crash shows it. */
-export const skipSyncAfterRestart: Kind = (spot, source) => {
+export const skipSyncAfterRestart: MutationKind = (spot, source) => {
   const { node } = spot;
   if (node.type !== 'AwaitExpression' || !source.textOf(node).endsWith('.sync()')) return [];
   return afterRestart(spot, source, {
@@ -30,7 +31,7 @@ export const skipSyncAfterRestart: Kind = (spot, source) => {
 };
 
 /** Where the code for a call or for a kind of message begins. */
-function findHandlerStart(node: Node, source: Source): number | undefined {
+function findHandlerStart(node: Node, source: ParsedSource): number | undefined {
   if (isPublicMethod(node) && !/^(onStart|onRestart|inspect)$/.test(memberName(node.key) ?? ''))
     return startOf(node.body) + 1;
   if (node.type === 'SwitchCase' && node.test?.type === 'StringLiteral' && node.consequent.length > 0)
@@ -47,14 +48,14 @@ export function isPublicMethod(node: Node): node is ClassMethod {
 }
 
 /** Limits a change to the time after a restart. Returns no draft if the class can't tell that it has restarted. */
-function afterRestart({ around }: Spot, source: Source, draft: Draft): readonly Draft[] {
+function afterRestart({ around }: SyntaxPath, source: ParsedSource, draft: ProposedChange): readonly ProposedChange[] {
   const body = around.find((node) => node.type === 'ClassBody');
   const marks = body ? marksOfRestart(body, source) : [];
   return marks.length === 0 ? [] : [{ ...draft, edits: [...draft.edits, ...marks], needsRestart: true }];
 }
 
 /** A node is told of a restart. Any other object finds something in its store when it is made. */
-function marksOfRestart(body: ClassBody, source: Source): readonly Edit[] {
+function marksOfRestart(body: ClassBody, source: ParsedSource): readonly TextEdit[] {
   const method = (name: string): ClassMethod | undefined =>
     body.body.find((node): node is ClassMethod => node.type === 'ClassMethod' && memberName(node.key) === name);
   const onRestart = method('onRestart');

@@ -1,18 +1,18 @@
 /** Statements that are missing or in the wrong order. */
 import type { Node, Statement } from '@babel/types';
-import { rangeOf, type Draft } from '../change.ts';
-import { endOf, startOf, type Source } from '../syntax.ts';
-import type { Kind } from './kind.ts';
+import { rangeOf, type ProposedChange } from '../change.ts';
+import { endOf, startOf, type ParsedSource } from '../syntax.ts';
+import type { MutationKind } from './kind.ts';
 import { isOrdered } from './order.ts';
 
 /** Forgets a statement: a call, an assignment, a guard clause, a whole loop. */
-export const dropStatement: Kind = ({ node, around: [parent] }, { text }) =>
+export const dropStatement: MutationKind = ({ node, around: [parent] }, { text }) =>
   isInList(node, parent) && isDroppable(node) ? [draftRemoval(node, text)] : [];
 
 /** Does two things in the wrong order. */
-export const swapStatements: Kind = ({ node }, source) => {
+export const swapStatements: MutationKind = ({ node }, source) => {
   const list = statementsOf(node);
-  return list.flatMap((first, index): Draft[] => {
+  return list.flatMap((first, index): ProposedChange[] => {
     const second = list[index + 1];
     if (!second || !canSwap(first, second, source)) return [];
     return [
@@ -28,7 +28,7 @@ export const swapStatements: Kind = ({ node }, source) => {
 };
 
 /** Removes a node, and its whole line if nothing else is on it. */
-export function draftRemoval(node: Node, text: string): Draft {
+export function draftRemoval(node: Node, text: string): ProposedChange {
   const { start, end } = rangeOf(node);
   const before = /(^|\n)[ \t]*$/.exec(text.slice(0, start));
   const after = /^[ \t]*(\r?\n|$)/.exec(text.slice(end));
@@ -55,7 +55,7 @@ function isDroppable({ type }: Node): boolean {
 /**
  * Whether two statements can be swapped. They can't if one of them is a jump, or declares a name that the other needs.
  */
-function canSwap(first: Statement, second: Statement, source: Source): boolean {
+function canSwap(first: Statement, second: Statement, source: ParsedSource): boolean {
   const jumps = /^(Return|Throw|Break|Continue)/;
   if (jumps.test(first.type) || jumps.test(second.type) || !isOrdered(first, second, source)) return false;
   if ([first, second].some((statement) => isBare(statement))) return false;

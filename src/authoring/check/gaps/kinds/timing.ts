@@ -1,7 +1,7 @@
 /** Programs that are right but slow, and programs that cope with one thing at a time. */
 import { draftInsertion, rangeOf, draftReplacement } from '../change.ts';
 import { endOf, memberName, startOf } from '../syntax.ts';
-import type { Kind } from './kind.ts';
+import type { MutationKind } from './kind.ts';
 import { isPublicMethod } from './restarts.ts';
 
 /** The added delay in milliseconds. It stays below the one second that tests often allow. */
@@ -11,7 +11,7 @@ const DELAY = 900;
 const TIMERS: Readonly<Record<string, number>> = { sleep: 0, setTimer: 0, setTimeout: 1, setInterval: 1 };
 
 /** A mutation that makes a timer or a message come late. That holds a lock for longer, for example. */
-export const takeLonger: Kind = ({ node, around }, source) => {
+export const takeLonger: MutationKind = ({ node, around }, source) => {
   // How long to pause after an error is nearly always up to the learner.
   if (node.type !== 'CallExpression' || around.some(({ type }) => type === 'CatchClause')) return [];
   const { callee } = node;
@@ -28,7 +28,7 @@ export const takeLonger: Kind = ({ node, around }, source) => {
 };
 
 /** Drops a request that comes while an earlier one still waits. A node's handlers may do that: messages get lost anyway. */
-export const ignoreOverlap: Kind = ({ node }, source) => {
+export const ignoreOverlap: MutationKind = ({ node }, source) => {
   if (!isPublicMethod(node) || node.params.length === 0 || /^on[A-Z]/.test(memberName(node.key) ?? '')) return [];
   if (!/\bawait\b/.test(source.textOf(node.body))) return [];
   const isBusy = `(this as any)['busy with ${memberName(node.key)}']`;
@@ -45,7 +45,7 @@ export const ignoreOverlap: Kind = ({ node }, source) => {
 };
 
 /** Copes with one error, but not with a second one. */
-export const catchOnce: Kind = ({ node, around }) => {
+export const catchOnce: MutationKind = ({ node, around }) => {
   if (node.type !== 'CatchClause' || !around.some(({ type }) => type === 'ClassBody')) return [];
   const hasFailed = `(this as any)['failed at ${startOf(node)}']`;
   return [

@@ -1,12 +1,12 @@
 /** Values that are off by one or incomplete, and the wrong items of a list. */
 import type { CallExpression, Node, TemplateLiteral } from '@babel/types';
-import { rangeOf, draftReplacement, type Draft } from '../change.ts';
+import { rangeOf, draftReplacement, type ProposedChange } from '../change.ts';
 import { endOf, isFunction, startOf } from '../syntax.ts';
-import type { Kind } from './kind.ts';
+import type { MutationKind } from './kind.ts';
 import { draftRemoval } from './statements.ts';
 
 /** `n + 1` becomes `n`. */
-export const offByOne: Kind = ({ node }, source) =>
+export const offByOne: MutationKind = ({ node }, source) =>
   node.type === 'BinaryExpression' &&
   /^[+-]$/.test(node.operator) &&
   node.right.type === 'NumericLiteral' &&
@@ -15,7 +15,7 @@ export const offByOne: Kind = ({ node }, source) =>
     : [];
 
 /** Doubles a named constant, and adds one to a small number. */
-export const changeNumber: Kind = ({ node, around }, source) => {
+export const changeNumber: MutationKind = ({ node, around }, source) => {
   const isOutside = !around.some(isFunction);
   if (node.type === 'VariableDeclarator' && node.init && isOutside)
     return /^[\d_.*/ ]+$/.test(source.textOf(node.init))
@@ -29,7 +29,7 @@ export const changeNumber: Kind = ({ node, around }, source) => {
 };
 
 /** The shift overflows from 2 ** 31 on. */
-export const overflow: Kind = ({ node }, source) =>
+export const overflow: MutationKind = ({ node }, source) =>
   node.type === 'BinaryExpression' && node.operator === '**' && source.textOf(node.left) === '2'
     ? [draftReplacement(node, `(1 << ${source.textOf(node.right)})`)]
     : [];
@@ -47,7 +47,7 @@ const OPPOSITES: Readonly<Record<string, string>> = {
   findLastIndex: 'findIndex',
 };
 
-export const takeTheOpposite: Kind = ({ node, around: [parent] }) => {
+export const takeTheOpposite: MutationKind = ({ node, around: [parent] }) => {
   if (node.type !== 'MemberExpression' || node.property.type !== 'Identifier' || parent?.type !== 'CallExpression')
     return [];
   const { name } = node.property;
@@ -55,7 +55,7 @@ export const takeTheOpposite: Kind = ({ node, around: [parent] }) => {
 };
 
 /** Skips a step that may seem to change nothing: `max(a, b)` becomes `a`, and `list.filter(…)` is `list`. */
-export const dropStep: Kind = ({ node }, source) => {
+export const dropStep: MutationKind = ({ node }, source) => {
   if (node.type !== 'CallExpression') return [];
   const { callee } = node;
   if (callee.type !== 'MemberExpression' || callee.property.type !== 'Identifier') return [];
@@ -66,18 +66,18 @@ export const dropStep: Kind = ({ node }, source) => {
   return [];
 };
 
-function without(call: CallExpression, list: Node): Draft {
+function without(call: CallExpression, list: Node): ProposedChange {
   const end = endOf(call);
   return { edits: [{ start: endOf(list), end, text: '' }], shown: { start: endOf(list), end }, becomes: '' };
 }
 
-function withoutArguments(call: CallExpression): readonly Draft[] {
+function withoutArguments(call: CallExpression): readonly ProposedChange[] {
   const [first] = call.arguments;
   return first ? [draftReplacement(first, '')] : [];
 }
 
 /** Hands out an internal object that others may then change. */
-export const dropCopy: Kind = ({ node }, source) => {
+export const dropCopy: MutationKind = ({ node }, source) => {
   const parts =
     node.type === 'ArrayExpression' ? node.elements : node.type === 'ObjectExpression' ? node.properties : [];
   const [part, ...others] = parts;
@@ -87,7 +87,7 @@ export const dropCopy: Kind = ({ node }, source) => {
 };
 
 /** Omits one field of an object. */
-export const forgetField: Kind = ({ node }, { text }) => {
+export const forgetField: MutationKind = ({ node }, { text }) => {
   if (node.type !== 'ObjectExpression') return [];
   return node.properties.map((property) => {
     const end = endOf(property) + (/^\s*,/.exec(text.slice(endOf(property)))?.[0].length ?? 0);
@@ -97,13 +97,13 @@ export const forgetField: Kind = ({ node }, { text }) => {
 };
 
 /** Omits a part of a composed name, or a separator, everywhere in the file. */
-export const blurName: Kind = ({ node }, source) => {
+export const blurName: MutationKind = ({ node }, source) => {
   if (node.type !== 'TemplateLiteral' || node.expressions.length === 0) return [];
   const same = source.spots.flatMap(({ node: other }) =>
     other.type === 'TemplateLiteral' && source.textOf(other) === source.textOf(node) ? [other] : [],
   );
   if (same[0] !== node) return [];
-  const everywhere = (rangesOf: (template: TemplateLiteral) => Draft['shown'][]): Draft => ({
+  const everywhere = (rangesOf: (template: TemplateLiteral) => ProposedChange['shown'][]): ProposedChange => ({
     edits: same.flatMap(rangesOf).map((range) => ({ ...range, text: '' })),
     shown: rangeOf(node),
   });

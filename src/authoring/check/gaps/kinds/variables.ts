@@ -1,14 +1,14 @@
 /** Variables that are mixed up. */
 import type { Identifier, Node } from '@babel/types';
-import { draftReplacement, type Draft } from '../change.ts';
-import { isFunction, isMethod, memberName, namesIn, startOf, type Source, type Spot } from '../syntax.ts';
+import { draftReplacement, type ProposedChange } from '../change.ts';
+import { isFunction, isMethod, memberName, namesIn, startOf, type ParsedSource, type SyntaxPath } from '../syntax.ts';
 import { isAlias } from './aliases.ts';
-import type { Kind } from './kind.ts';
+import type { MutationKind } from './kind.ts';
 
 /** `term` for `this.#term`, `message.term` for `this.#term`, and the other way around. */
-export const confuseNamesakes: Kind = (spot, source) => {
+export const confuseNamesakes: MutationKind = (spot, source) => {
   const { node } = spot;
-  const confused = (draft: Draft, field: string, other: string): readonly Draft[] => [
+  const confused = (draft: ProposedChange, field: string, other: string): readonly ProposedChange[] => [
     { ...draft, isEquivalent: isAlias(field, other, spot, source) },
   ];
   if (node.type === 'Identifier' && isUsed(spot)) {
@@ -32,7 +32,7 @@ export const confuseNamesakes: Kind = (spot, source) => {
 };
 
 /** One parameter for another of the same type, or one constant for another. */
-export const confuseNeighbors: Kind = (spot, source) => {
+export const confuseNeighbors: MutationKind = (spot, source) => {
   const { node } = spot;
   if (node.type !== 'Identifier' || !isUsed(spot)) return [];
   const groups = [...spot.around.filter(isFunction).map(parametersOf), source.constants];
@@ -47,7 +47,7 @@ export const confuseNeighbors: Kind = (spot, source) => {
 };
 
 /** Replaces a variable with this text. In `{ term }` the field keeps its name. */
-function replaceVariable(spot: Spot, text: string): Draft {
+function replaceVariable(spot: SyntaxPath, text: string): ProposedChange {
   const [parent] = spot.around;
   const isShort = parent?.type === 'ObjectProperty' && parent.shorthand;
   return draftReplacement(
@@ -58,7 +58,7 @@ function replaceVariable(spot: Spot, text: string): Draft {
 }
 
 /** The node to show for a change to a single name. */
-function pickNodeToShow({ node, around: [parent] }: Spot): Node {
+function pickNodeToShow({ node, around: [parent] }: SyntaxPath): Node {
   return parent && /Expression$|^ObjectProperty$|^SpreadElement$/.test(parent.type) && !isFunction(parent)
     ? parent
     : node;
@@ -68,12 +68,12 @@ function plain(name: string): string {
   return name.replace('#', '');
 }
 
-function hasThis({ around: nodes }: Spot): boolean {
+function hasThis({ around: nodes }: SyntaxPath): boolean {
   return nodes.some(isMethod);
 }
 
 /** Whether a name reads a variable, instead of declaring one or naming a field. */
-function isUsed({ node, around: [parent, next] }: Spot): boolean {
+function isUsed({ node, around: [parent, next] }: SyntaxPath): boolean {
   switch (parent?.type) {
     case 'MemberExpression':
     case 'OptionalMemberExpression':
@@ -103,7 +103,7 @@ function isUsed({ node, around: [parent, next] }: Spot): boolean {
   }
 }
 
-function isTarget({ node, around: [parent] }: Spot): boolean {
+function isTarget({ node, around: [parent] }: SyntaxPath): boolean {
   return (
     (parent?.type === 'AssignmentExpression' && parent.left === node) ||
     parent?.type === 'UpdateExpression' ||
@@ -111,7 +111,7 @@ function isTarget({ node, around: [parent] }: Spot): boolean {
   );
 }
 
-function localsAt({ node, around: nodes }: Spot): readonly Identifier[] {
+function localsAt({ node, around: nodes }: SyntaxPath): readonly Identifier[] {
   const functions = nodes.filter(isFunction);
   const declared = nodes.flatMap((block) =>
     block.type === 'BlockStatement'
@@ -129,7 +129,7 @@ function parametersOf(node: Node): readonly Identifier[] {
   return 'params' in node && Array.isArray(node.params) ? (node.params as Node[]).flatMap(namesIn) : [];
 }
 
-function typeOf(name: Identifier | undefined, source: Source): string | undefined {
+function typeOf(name: Identifier | undefined, source: ParsedSource): string | undefined {
   if (!name) return undefined;
   return name.typeAnnotation
     ? source.textOf(name.typeAnnotation)

@@ -1,15 +1,15 @@
 /** Missing `await`s, and errors that nobody handles. */
 import { rangeOf } from '../change.ts';
 import { endOf, startOf } from '../syntax.ts';
-import type { Kind } from './kind.ts';
+import type { MutationKind } from './kind.ts';
 
-export const dropAwait: Kind = ({ node }) =>
+export const dropAwait: MutationKind = ({ node }) =>
   node.type === 'AwaitExpression'
     ? [{ edits: [{ start: startOf(node), end: startOf(node.argument), text: '' }], shown: rangeOf(node) }]
     : [];
 
 /** Drops a `try`, so the first error ends the program. */
-export const dropTry: Kind = ({ node }, source) =>
+export const dropTry: MutationKind = ({ node }, source) =>
   node.type === 'TryStatement'
     ? [
         {
@@ -21,7 +21,7 @@ export const dropTry: Kind = ({ node }, source) =>
     : [];
 
 /** Splits a disk write into two. A crash may come between them. */
-export const syncInBetween: Kind = ({ node }, source) => {
+export const syncInBetween: MutationKind = ({ node }, source) => {
   if (node.type !== 'BlockStatement') return [];
   const writes = node.body.map((statement) => /^([\w.#]+)\.set\(/.exec(source.textOf(statement))?.[1]);
   const isSynced = (store: string): boolean =>

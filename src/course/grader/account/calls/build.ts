@@ -1,19 +1,19 @@
 /** Builds the account of a failure on a test's machine, where the test calls the learner's code. */
-import type { Journal } from '../../grading/journal.ts';
-import type { Sources } from '../../job/sources.ts';
+import type { EventJournal } from '../../grading/journal.ts';
+import type { LearnerSources } from '../../job/sources.ts';
 import type { Account, AccountEvent, Participant } from '../account.ts';
 import { causeOf, findCitedByRun, findCitedByTest, frameOf, withLeadUp, withUnawaitedSyncs } from './evidence.ts';
 import { Lanes } from './lanes.ts';
-import { buildRows, LEFT_OUT, type Row } from './rows.ts';
+import { buildRows, LEFT_OUT, type CallRow } from './rows.ts';
 import { selectEntries, selectKept, selectShown } from './selection.ts';
 
 const LANE_ORDER: readonly Participant['kind'][] = ['caller', 'code', 'worker', 'disk', 'service'];
 
 /** Builds a failure's account from the journal. Returns undefined if nothing has happened. */
 export function buildCallAccount(
-  journal: Journal,
+  journal: EventJournal,
   failure: unknown,
-  sources: Pick<Sources, 'placeOf' | 'lineAt'>,
+  sources: Pick<LearnerSources, 'placeOf' | 'lineAt'>,
 ): Account | undefined {
   const cause = causeOf(failure);
   const byTest = findCitedByTest(cause, journal.run);
@@ -26,7 +26,7 @@ export function buildCallAccount(
   const shown = selectShown(all, cited, byTest.size > 0);
   const rows = selectKept(all, shown, cited);
 
-  const endsOf = ({ entries: [entry] }: Row): readonly Participant[] => (entry ? lanes.endsOf(entry) : []);
+  const endsOf = ({ entries: [entry] }: CallRow): readonly Participant[] => (entry ? lanes.endsOf(entry) : []);
   const participants = orderLanes(rows.flatMap(endsOf));
   const events = rows.map((row): AccountEvent => {
     const [first, last = first] = row.entries;

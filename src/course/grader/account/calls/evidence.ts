@@ -1,14 +1,14 @@
 /** Finds the evidence for a failure on a test's machine, and the line of code behind each piece. */
 import { ExpectationError, SeededFailure } from '../../grading/failures.ts';
-import { Entry } from '../../grading/journal-entry.ts';
+import { JournalEvent } from '../../grading/journal-entry.ts';
 import { isAtFault, isRuntimeError } from '../../job/fault.ts';
-import type { Sources } from '../../job/sources.ts';
+import type { LearnerSources } from '../../job/sources.ts';
 import { LearnerError } from '../../realm/learner-error.ts';
-import type { Frame } from '../../verdict.ts';
-import type { Finding } from '../account.ts';
+import type { StackFrame } from '../../verdict.ts';
+import type { EventFinding } from '../account.ts';
 
 /** The entries that an account has to show. Those with a finding are numbered. */
-export type Cited = ReadonlyMap<Entry, Finding | undefined>;
+export type Cited = ReadonlyMap<JournalEvent, EventFinding | undefined>;
 
 const MAX_LOST_WRITES = 2;
 const MAX_READS_BEFORE_THROW = 3;
@@ -20,10 +20,10 @@ export function causeOf(failure: unknown): unknown {
 
 /** The events of this run that the failed check has cited. */
 export function findCitedByTest(failure: unknown, run: symbol): Cited {
-  const cited = new Map<Entry, Finding | undefined>();
+  const cited = new Map<JournalEvent, EventFinding | undefined>();
   if (!(failure instanceof ExpectationError)) return cited;
   for (const { event, remark, role = 'context' } of failure.evidence) {
-    if (!(event instanceof Entry) || event.run !== run) continue;
+    if (!(event instanceof JournalEvent) || event.run !== run) continue;
     // The test has tied the loss to its failure, and the run shows that no sync ever began for the write.
     const isNeverSynced = role === 'cause' && event.isLost && !event.sync;
     cited.set(event, remark === undefined ? cited.get(event) : { remark, role, ...(isNeverSynced && AT_FAULT) });
@@ -35,10 +35,18 @@ export function findCitedByTest(failure: unknown, run: symbol): Cited {
  * Finds the evidence that the run itself provides: the error that ended it, or the writes that the last crash erased.
  * Nothing ties such a write to the failed check, so it isn't at fault. One whose sync had begun isn't even numbered.
  */
-export function findCitedByRun(failure: unknown, entries: readonly Entry[], sources: Pick<Sources, 'lineAt'>): Cited {
+export function findCitedByRun(
+  failure: unknown,
+  entries: readonly JournalEvent[],
+  sources: Pick<LearnerSources, 'lineAt'>,
+): Cited {
   if (failure instanceof LearnerError) {
     const thrown = findThrow(failure, entries);
-    const finding: Finding = { remark: 'fails here', role: 'failure', ...(isAtFault(failure, sources) && AT_FAULT) };
+    const finding: EventFinding = {
+      remark: 'fails here',
+      role: 'failure',
+      ...(isAtFault(failure, sources) && AT_FAULT),
+    };
     return new Map(thrown && [[thrown, finding]]);
   }
   const erased = entries.findLast((entry) => entry.erased?.length)?.erased ?? [];
@@ -54,8 +62,8 @@ export function findCitedByRun(failure: unknown, entries: readonly Entry[], sour
 export function withLeadUp(
   cited: Cited,
   failure: unknown,
-  entries: readonly Entry[],
-  sources: Pick<Sources, 'lineAt'>,
+  entries: readonly JournalEvent[],
+  sources: Pick<LearnerSources, 'lineAt'>,
 ): Cited {
   const error =
     failure instanceof ExpectationError ? failure.thrown.find((each) => isRuntimeError(each, sources)) : failure;
@@ -77,7 +85,7 @@ export function withLeadUp(
   return new Map([...leadUp.map((entry) => [entry, undefined] as const), ...cited]);
 }
 
-function findThrow(error: LearnerError, entries: readonly Entry[]): Entry | undefined {
+function findThrow(error: LearnerError, entries: readonly JournalEvent[]): JournalEvent | undefined {
   return entries.findLast(({ frames }) => frames.length > 0 && frames === error.frames);
 }
 
@@ -102,6 +110,6 @@ export function withUnawaitedSyncs(cited: Cited, failure: unknown): Cited {
  * the helper's callers. A response arrives at the line that sent the request. No runtime reports the line of a call or a
  * `return`.
  */
-export function frameOf({ frames, start }: Entry): Frame | undefined {
+export function frameOf({ frames, start }: JournalEvent): StackFrame | undefined {
   return frames[0] ?? start?.frames[0];
 }

@@ -1,6 +1,6 @@
 /** Says who takes part in each entry of a journal: callers, the learner's objects, the disk and services. */
 import type { CallbackOptions } from '../../grading/api.ts';
-import type { Entry } from '../../grading/journal-entry.ts';
+import type { JournalEvent } from '../../grading/journal-entry.ts';
 import type { Participant } from '../account.ts';
 
 /** If the test has more functions than this, they share one lane, unless the test names their services. */
@@ -10,37 +10,37 @@ const DISK: Participant = { name: 'Disk', kind: 'disk' };
 export class Lanes {
   private readonly severalOf: ReadonlySet<string>;
   /** The number of each call's caller, from 1. A call that overlaps no other has none. */
-  private readonly callers = new Map<Entry, number>();
+  private readonly callers = new Map<JournalEvent, number>();
   private readonly hasFunctionLanes: boolean;
 
   /** @param severalOf the classes whose instances are numbered */
-  constructor(entries: readonly Entry[], severalOf: ReadonlySet<string>) {
+  constructor(entries: readonly JournalEvent[], severalOf: ReadonlySet<string>) {
     this.severalOf = severalOf;
     const unnamed = entries.filter(({ kind, options }) => kind === 'request' && options?.service === undefined);
     this.hasFunctionLanes = new Set(unnamed.map(({ name }) => name)).size <= MAX_FUNCTION_LANES;
     this.numberCallers(entries);
   }
 
-  callerOf(entry: Entry): number | undefined {
+  callerOf(entry: JournalEvent): number | undefined {
     return this.callers.get(entry.start ?? entry);
   }
 
   /** The name that a variable for the entry's object would have. */
-  variableOf({ object }: Entry): string | undefined {
+  variableOf({ object }: JournalEvent): string | undefined {
     if (!object) return undefined;
     const { className, ordinal } = object;
     return `${className.slice(0, 1).toLowerCase()}${className.slice(1)}${this.severalOf.has(className) ? ordinal : ''}`;
   }
 
   /** The subject of a sentence about what the learner's code does. */
-  actorOf(entry: Entry): string {
+  actorOf(entry: JournalEvent): string {
     const { object } = entry;
     if (object?.name !== undefined) return object.name;
     return object && this.severalOf.has(object.className) ? this.variableOf(entry)! : 'Your code';
   }
 
   /** Returns the participant that acts in an entry, and the one that receives it. */
-  endsOf(entry: Entry): readonly Participant[] {
+  endsOf(entry: JournalEvent): readonly Participant[] {
     if (entry.start) return this.endsOf(entry.start).toReversed();
     const code: Participant =
       entry.object?.name === undefined
@@ -67,7 +67,7 @@ export class Lanes {
     }
   }
 
-  private serviceOf({ name, values, options }: Entry): Participant {
+  private serviceOf({ name, values, options }: JournalEvent): Participant {
     const named = nameRequest(options?.service, values);
     if (named === DISK.name) return DISK;
     return { name: named ?? (this.hasFunctionLanes && name ? `${name}()` : 'Dependencies'), kind: 'service' };
@@ -77,12 +77,12 @@ export class Lanes {
    * Numbers the callers. Each call goes to the first caller that isn't waiting for another one. Calls of a worker need no
    * number, because its lane tells them apart.
    */
-  private numberCallers(entries: readonly Entry[]): void {
-    let latest: Entry[] = [];
+  private numberCallers(entries: readonly JournalEvent[]): void {
+    let latest: JournalEvent[] = [];
     for (const entry of entries) {
       if (entry.kind === 'crash') latest = [];
       if (entry.kind !== 'call' || entry.object?.name !== undefined) continue;
-      const isOver = ({ end }: Entry): boolean => end !== undefined && end.index < entry.index;
+      const isOver = ({ end }: JournalEvent): boolean => end !== undefined && end.index < entry.index;
       const [free, busy] = [latest.findIndex(isOver), latest.findIndex((call) => !isOver(call))];
       const index = free < 0 ? latest.length : free;
       latest[index] = entry;

@@ -1,15 +1,15 @@
 /** Turns the entries of a journal into the rows of an account, in which replies and repetitions take little room. */
-import type { Entry } from '../../grading/journal-entry.ts';
+import type { JournalEvent } from '../../grading/journal-entry.ts';
 import type { AccountEvent } from '../account.ts';
 import type { Cited } from './evidence.ts';
 import type { Lanes } from './lanes.ts';
 import { findRepetition } from './refrain.ts';
 import { describeEntry, describePause } from './sentences.ts';
 
-export interface Row {
+export interface CallRow {
   readonly words: Pick<AccountEvent, 'kind' | 'label' | 'sentence' | 'result'>;
   /** An entry, and its reply if that came next. A pause and a gap have none. */
-  readonly entries: readonly Entry[];
+  readonly entries: readonly JournalEvent[];
 }
 
 export const LEFT_OUT = gap('(Some events are left out.)');
@@ -20,12 +20,12 @@ const MAX_SIMILAR = 5;
 
 /** @param stretches runs of entries, between which others are missing @param now the time of the failure */
 export function buildRows(
-  stretches: readonly (readonly Entry[])[],
+  stretches: readonly (readonly JournalEvent[])[],
   now: number,
   cited: Cited,
   lanes: Lanes,
-): readonly Row[] {
-  const isCited = ({ entries }: Row): boolean => entries.some((entry) => cited.has(entry));
+): readonly CallRow[] {
+  const isCited = ({ entries }: CallRow): boolean => entries.some((entry) => cited.has(entry));
   const rows = stretches.flatMap((entries, index) => [
     ...(index > 0 ? [LEFT_OUT] : []),
     ...pairUp(entries, cited, lanes),
@@ -35,8 +35,8 @@ export function buildRows(
   return foldSimilar(foldRepetitions(rows, isCited), isCited);
 }
 
-function pairUp(entries: readonly Entry[], cited: Cited, lanes: Lanes): readonly Row[] {
-  const rows: Row[] = [];
+function pairUp(entries: readonly JournalEvent[], cited: Cited, lanes: Lanes): readonly CallRow[] {
+  const rows: CallRow[] = [];
   for (let index = 0; index < entries.length; index++) {
     const [entry, next] = [entries[index]!, entries[index + 1]];
     const since = entries[index - 1]?.at ?? (entry.index === 0 ? 0 : entry.at);
@@ -53,7 +53,7 @@ function pairUp(entries: readonly Entry[], cited: Cited, lanes: Lanes): readonly
   return rows;
 }
 
-function foldRepetitions(rows: readonly Row[], isCited: (row: Row) => boolean): readonly Row[] {
+function foldRepetitions(rows: readonly CallRow[], isCited: (row: CallRow) => boolean): readonly CallRow[] {
   // A row of evidence never counts as a repetition. Syncs do, although their numbers differ.
   const keys = rows.map((row, index) =>
     isCited(row) || row === LEFT_OUT
@@ -62,7 +62,7 @@ function foldRepetitions(rows: readonly Row[], isCited: (row: Row) => boolean): 
         ? 'sync'
         : row.words.sentence,
   );
-  const folded: Row[] = [];
+  const folded: CallRow[] = [];
   for (let index = 0; index < rows.length;) {
     const { length, times } = findRepetition(keys, index, MAX_REFRAIN);
     folded.push(...rows.slice(index, index + length));
@@ -78,13 +78,13 @@ function foldRepetitions(rows: readonly Row[], isCited: (row: Row) => boolean): 
   return folded;
 }
 
-function foldSimilar(rows: readonly Row[], isCited: (row: Row) => boolean): readonly Row[] {
+function foldSimilar(rows: readonly CallRow[], isCited: (row: CallRow) => boolean): readonly CallRow[] {
   const keys = rows.map((row, index) => {
     const [entry, reply = entry] = row.entries;
     const isPlain = entry?.kind === 'request' && !entry.isNotable && reply?.at === entry.at && !isCited(row);
     return isPlain ? `${entry.object?.name ?? ''} ${entry.name}()` : String(index);
   });
-  const folded: Row[] = [];
+  const folded: CallRow[] = [];
   for (let index = 0; index < rows.length;) {
     const similar = rows.slice(index, index + findRepetition(keys, index, 1).times);
     index += similar.length;
@@ -95,6 +95,6 @@ function foldSimilar(rows: readonly Row[], isCited: (row: Row) => boolean): read
   return folded;
 }
 
-function gap(sentence: string, label = sentence): Row {
+function gap(sentence: string, label = sentence): CallRow {
   return { words: { kind: 'gap', label, sentence }, entries: [] };
 }

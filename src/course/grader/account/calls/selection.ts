@@ -1,8 +1,8 @@
 /** Chooses which events an account keeps, and which of those its picture shows. */
-import type { Entry } from '../../grading/journal-entry.ts';
-import { MAX_NOTABLE, type Journal } from '../../grading/journal.ts';
+import type { JournalEvent } from '../../grading/journal-entry.ts';
+import { MAX_NOTABLE, type EventJournal } from '../../grading/journal.ts';
 import type { Cited } from './evidence.ts';
-import { LEFT_OUT, type Row } from './rows.ts';
+import { LEFT_OUT, type CallRow } from './rows.ts';
 
 /** How many of the last entries are put into words. */
 const MAX_READ = 2_000;
@@ -17,15 +17,18 @@ const MAX_PRINTS = 5;
 const MAX_END_READS = 4;
 
 /** The stretches of a journal that an account may need. An empty first one means that the beginning is missing. */
-export function selectEntries({ entries, completeFrom }: Journal, cited: Cited): readonly (readonly Entry[])[] {
+export function selectEntries(
+  { entries, completeFrom }: EventJournal,
+  cited: Cited,
+): readonly (readonly JournalEvent[])[] {
   const wanted = [...cited.keys()].flatMap((entry) => [entry, entry.start ?? entry.end ?? entry]);
   const all = dropRoutine(
     [...new Set([...entries, ...wanted])].sort((one, other) => one.index - other.index),
     cited,
   );
   const anchors = wanted.map((entry) => all.indexOf(entry));
-  const stretches: Entry[][] = [[]];
-  let previous: Entry | undefined;
+  const stretches: JournalEvent[][] = [[]];
+  let previous: JournalEvent | undefined;
   for (const [index, entry] of all.entries()) {
     if (index < all.length - MAX_READ && !entry.isNotable && !isNear(index, anchors)) continue;
     const followsForgotten = entry.index <= completeFrom && entry.index > (previous?.index ?? -1) + 1;
@@ -37,7 +40,7 @@ export function selectEntries({ entries, completeFrom }: Journal, cited: Cited):
 }
 
 /** Drops what would crowd out the calls: all but the last prints, and reads, except a key's first use after a crash. */
-function dropRoutine(entries: readonly Entry[], cited: Cited): readonly Entry[] {
+function dropRoutine(entries: readonly JournalEvent[], cited: Cited): readonly JournalEvent[] {
   const prints = entries.filter(({ kind }) => kind === 'print').slice(-MAX_PRINTS);
   let used: Set<string> | undefined;
   return entries.filter((entry) => {
@@ -54,10 +57,10 @@ function dropRoutine(entries: readonly Entry[], cited: Cited): readonly Entry[] 
  * The rows of the picture: the evidence, the crashes since then, what the code read after the last one, and what else fits.
  * @param isComplete whether the test has chosen the evidence. Otherwise the last events are shown, too
  */
-export function selectShown(rows: readonly Row[], cited: Cited, isComplete: boolean): ReadonlySet<Row> {
+export function selectShown(rows: readonly CallRow[], cited: Cited, isComplete: boolean): ReadonlySet<CallRow> {
   // The picture has the time beside each event, so only a pause at the end needs a row.
   const drawn = rows.filter((row) => row.words.kind !== 'pause' || (row === rows.at(-1) && !isComplete));
-  const rowsWith = (test: (entry: Entry) => boolean): readonly Row[] =>
+  const rowsWith = (test: (entry: JournalEvent) => boolean): readonly CallRow[] =>
     drawn.filter(({ entries }) => entries.some(test));
   const evidence = rowsWith((entry) => cited.has(entry));
   const since = isComplete ? evidence[0]!.entries[0]!.index : 0;
@@ -80,7 +83,7 @@ export function selectShown(rows: readonly Row[], cited: Cited, isComplete: bool
 }
 
 /** The last crash and the reads after it, which show whether the code has looked for what it had saved. */
-function selectRecovery(rows: readonly Row[]): readonly Row[] {
+function selectRecovery(rows: readonly CallRow[]): readonly CallRow[] {
   const crash = rows.findLastIndex(({ words }) => words.kind === 'crash');
   const reads = crash < 0 ? [] : rows.slice(crash).filter(({ words }) => words.kind === 'read');
   return reads.length === 0 ? [] : [rows[crash]!, ...reads.slice(0, MAX_END_READS), ...reads.slice(-MAX_END_READS)];
@@ -90,7 +93,7 @@ function selectRecovery(rows: readonly Row[]): readonly Row[] {
  * Selects the rows to keep: the shown ones, those around the evidence, the last ones, and the latest notable ones
  * before those.
  */
-export function selectKept(rows: readonly Row[], shown: ReadonlySet<Row>, cited: Cited): readonly Row[] {
+export function selectKept(rows: readonly CallRow[], shown: ReadonlySet<CallRow>, cited: Cited): readonly CallRow[] {
   const anchors = [...rows.keys()].filter((index) => rows[index]!.entries.some((entry) => cited.has(entry)));
   const notable = rows
     .slice(0, -MAX_LAST)

@@ -1,7 +1,7 @@
 /** Puts the entries of a journal into words: a label for the picture, and a sentence for the text. */
 import { format } from 'node:util';
 import { capitalized } from '../../../../shared/util/text.ts';
-import type { Entry } from '../../grading/journal-entry.ts';
+import type { JournalEvent } from '../../grading/journal-entry.ts';
 import { describeLostWrites, formatInline, formatWholeDuration } from '../../grading/words.ts';
 import type { AccountEvent } from '../account.ts';
 import { nameRequest, type Lanes } from './lanes.ts';
@@ -9,7 +9,7 @@ import { nameRequest, type Lanes } from './lanes.ts';
 type Words = Pick<AccountEvent, 'kind' | 'label' | 'sentence' | 'result'>;
 
 /** @param end the entry's reply, if both are told as one event */
-export function describeEntry(entry: Entry, end: Entry | undefined, lanes: Lanes): Words {
+export function describeEntry(entry: JournalEvent, end: JournalEvent | undefined, lanes: Lanes): Words {
   const { kind, name, start = entry } = entry;
   const reply = end ?? (entry.start && entry);
   const actor = lanes.actorOf(entry);
@@ -92,28 +92,28 @@ function between(from: number, to: number): string {
   return formatWholeDuration(Math.round((to - from) * 1_000) / 1_000);
 }
 
-function callOf(entry: Entry): string {
+function callOf(entry: JournalEvent): string {
   return `${entry.name || 'call'}(${listValues(entry)})`;
 }
 
-function listValues({ values }: Entry): string {
+function listValues({ values }: JournalEvent): string {
   return values.map(formatInline).join(', ');
 }
 
 /** The error or the value of a reply. The sentence around an error has its own period. */
-function resultOf({ error, value }: Entry): string | undefined {
+function resultOf({ error, value }: JournalEvent): string | undefined {
   return error?.replace(/\.$/, '') ?? (value === undefined ? undefined : formatInline(value));
 }
 
-function tellReturn(reply: Entry): string {
+function tellReturn(reply: JournalEvent): string {
   return `${reply.error === undefined ? 'returns' : 'throws'} ${resultOf(reply) ?? ''}`.trimEnd();
 }
 
-function tellDelay({ at, start }: Entry): string {
+function tellDelay({ at, start }: JournalEvent): string {
   return start && at > start.at ? ` after ${between(start.at, at)}` : '';
 }
 
-function tellResponse(reply: Entry): string {
+function tellResponse(reply: JournalEvent): string {
   const delay = tellDelay(reply);
   return reply.error === undefined ? tellReturn(reply) + delay : `fails${delay}: ${resultOf(reply)}`;
 }

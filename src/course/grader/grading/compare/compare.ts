@@ -2,7 +2,7 @@
 import type { Call, CompareOptions, Draw, Grading, LearnerObject } from '../api.ts';
 import { show } from '../failures.ts';
 import type { IsSame } from '../same.ts';
-import { Explanations, type CallResult, type Effect } from './explanations.ts';
+import { Explanations, type CallResult, type CallEffect } from './explanations.ts';
 
 type Move =
   | { readonly kind: 'call'; readonly method: string; readonly values: readonly unknown[]; readonly waits: boolean }
@@ -119,7 +119,7 @@ class Comparison<State extends object> {
     const { model, rule, dirtyReads: isDirty = false } = this.options.calls[method]!;
     const { now } = this.t;
     const id = this.calls++;
-    const effect: Effect<State> = (state) => {
+    const effect: CallEffect<State> = (state) => {
       try {
         return { kind: 'returned', value: model({ state, now }, ...(values as never[])) };
       } catch (error) {

@@ -19,11 +19,11 @@ interface Possible<State> {
 }
 
 /** Applies a call to a state. */
-export type Effect<State> = (state: State) => CallResult;
+export type CallEffect<State> = (state: State) => CallResult;
 
 export class Explanations<State> {
   private possible: readonly Possible<State>[];
-  private readonly open = new Map<number, Effect<State>>();
+  private readonly open = new Map<number, CallEffect<State>>();
   private readonly isSame: IsSame;
 
   /** @param states the possible initial states of the model */
@@ -32,7 +32,7 @@ export class Explanations<State> {
     this.possible = states.map((state) => ({ state: structuredClone(state), ends: new Map() }));
   }
 
-  begin(call: number, effect: Effect<State>): void {
+  begin(call: number, effect: CallEffect<State>): void {
     this.open.set(call, effect);
   }
 

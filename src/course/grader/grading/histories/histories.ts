@@ -1,10 +1,10 @@
 /** `t.histories` plays random histories of overlapping calls, and shrinks the first one that fails. */
 import type { Random } from '../../../../engine/sim/random.ts';
 import type { HistoriesOptions } from '../api.ts';
-import type { Plan } from '../steps/plan.ts';
-import { failWithSmallest, type Attempts, type Body } from '../steps/steps.ts';
-import { Player } from './player.ts';
-import { Script } from './script.ts';
+import type { StepPlan } from '../steps/plan.ts';
+import { failWithSmallest, type Attempts, type StepsBody } from '../steps/steps.ts';
+import { HistoryPlayer } from './player.ts';
+import { HistoryScript } from './script.ts';
 import { Swarm } from './swarm.ts';
 
 const STEPS = 20;
@@ -18,11 +18,17 @@ const SHRINKING = 4_000;
 export function runHistory(random: Random, { steps = STEPS, run }: HistoriesOptions, attempts: Attempts): void {
   const swarm = new Swarm(random);
   const runOf =
-    (script: Script): Body =>
+    (script: HistoryScript): StepsBody =>
     (t) =>
-      run(t, new Player(t, script));
-  const first = new Script(swarm, steps);
+      run(t, new HistoryPlayer(t, script));
+  const first = new HistoryScript(swarm, steps);
   const failure = attempts.quietly(runOf(first));
   if (failure)
-    failWithSmallest(first.plan, failure, (plan: Plan) => runOf(new Script(swarm, plan)), attempts, SHRINKING);
+    failWithSmallest(
+      first.plan,
+      failure,
+      (plan: StepPlan) => runOf(new HistoryScript(swarm, plan)),
+      attempts,
+      SHRINKING,
+    );
 }

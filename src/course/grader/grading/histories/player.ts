@@ -1,11 +1,11 @@
 import { Misuse } from '../../realm/grading-error.ts';
 import type { Call, Draw, History, PlayOptions } from '../api.ts';
 import type { Disturbed } from '../pairs/disturber.ts';
-import { Choices } from '../steps/choices.ts';
-import type { Script } from './script.ts';
+import { RecordedChoices } from '../steps/choices.ts';
+import type { HistoryScript } from './script.ts';
 
 /** The machine on which a history plays. */
-export interface Stage extends Disturbed {
+export interface HistoryMachine extends Disturbed {
   /** The current life of the learner's code, which each crash replaces. */
   readonly life: { unsyncedWrites(): readonly unknown[] };
 }
@@ -28,16 +28,16 @@ const MAX_WAITS = 12;
 const DEFAULT_PATIENCE_MS = 1_000;
 
 /** Plays one history of `t.histories`. Clock times are in microseconds, and options in milliseconds. */
-export class Player implements History {
-  private readonly stage: Stage;
-  private readonly script: Script;
+export class HistoryPlayer implements History {
+  private readonly stage: HistoryMachine;
+  private readonly script: HistoryScript;
   private options: PlayOptions = { actions: {} };
   private open: readonly Call[] = [];
-  private life: Stage['life'];
+  private life: HistoryMachine['life'];
   private answers = 0;
   private isCalm = true;
 
-  constructor(stage: Stage, script: Script) {
+  constructor(stage: HistoryMachine, script: HistoryScript) {
     this.stage = stage;
     this.script = script;
     this.life = stage.life;
@@ -97,7 +97,7 @@ export class Player implements History {
     for (let time = 0; time < times; time++) {
       this.enterWait(Math.min(time, 1));
       if (first?.state !== 'pending' || this.life !== life) return;
-      this.act(() => action(new Choices(drawn)));
+      this.act(() => action(new RecordedChoices(drawn)));
     }
   }
 

@@ -1,10 +1,10 @@
 import type { Disturb, Events } from '../api.ts';
-import type { Journal } from '../journal.ts';
-import type { Disturbance, Schedule } from './schedules.ts';
+import type { EventJournal } from '../journal.ts';
+import type { Disturbance, DisturbanceSchedule } from './schedules.ts';
 
 /** The machine whose code is disturbed. Times are in microseconds. */
 export interface Disturbed {
-  readonly journal: Journal;
+  readonly journal: EventJournal;
   readonly clock: { readonly now: number; readonly nextTime: number };
   /** Lets time pass until then, if nothing is due before. */
   idleUntil(time: number): void;
@@ -19,7 +19,7 @@ export class Disturber implements Disturb {
   private readonly ahead: Disturbance[];
   private places = 0;
 
-  constructor(machine: Disturbed, schedule: Schedule) {
+  constructor(machine: Disturbed, schedule: DisturbanceSchedule) {
     this.machine = machine;
     this.ahead = [...schedule];
   }

@@ -1,14 +1,14 @@
 /** `t.pairs` tries disturbances alone and in pairs. Each schedule has a seed, which is its position among them. */
 import type { Random } from '../../../../engine/sim/random.ts';
-import { generateSchedules, type Disturbance, type Schedule } from './schedules.ts';
+import { generateSchedules, type Disturbance, type DisturbanceSchedule } from './schedules.ts';
 
 /**
  * Plays a schedule. Without a seed, it only finds out where the code waits: it prints nothing, and doesn't fail.
  * @returns what else could have happened after the last disturbance
  */
-export type Play = (schedule: Schedule, seed?: number) => readonly Disturbance[];
+export type PlaySchedule = (schedule: DisturbanceSchedule, seed?: number) => readonly Disturbance[];
 
-export interface Seeds {
+export interface PairSeeds {
   /** Runs only this seed. */
   readonly seed?: number | undefined;
   /** Tries this many other seeds, instead of those that the case asks for. */
@@ -17,11 +17,11 @@ export interface Seeds {
   passed?(seeds: number): void;
 }
 
-export function tryPairs(random: Random, runs: number, seeds: Seeds, play: Play): void {
+export function tryPairs(random: Random, runs: number, seeds: PairSeeds, play: PlaySchedule): void {
   const { seed: only, more } = seeds;
   const first = only ?? (more === undefined ? 1 : runs + 1);
   const last = only ?? runs + (more ?? 0);
-  const played = new Map<Schedule, readonly Disturbance[]>();
+  const played = new Map<DisturbanceSchedule, readonly Disturbance[]>();
   let seed = 0;
   for (const schedule of generateSchedules(random, Math.floor(runs / 2), (each) => played.get(each) ?? play(each))) {
     if (++seed < first) continue;

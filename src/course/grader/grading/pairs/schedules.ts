@@ -9,7 +9,7 @@ export interface Disturbance {
 }
 
 /** The disturbances of one run, in order. */
-export type Schedule = readonly Disturbance[];
+export type DisturbanceSchedule = readonly Disturbance[];
 
 /**
  * The schedules in the order in which to try them, so the first that fails has the fewest disturbances. Only a run
@@ -20,11 +20,11 @@ export type Schedule = readonly Disturbance[];
 export function* generateSchedules(
   random: Random,
   mostSingles: number,
-  possibleAfter: (schedule: Schedule) => readonly Disturbance[],
-): Generator<Schedule> {
-  const none: Schedule = [];
+  possibleAfter: (schedule: DisturbanceSchedule) => readonly Disturbance[],
+): Generator<DisturbanceSchedule> {
+  const none: DisturbanceSchedule = [];
   yield none;
-  const all = possibleAfter(none).map((first): Schedule => [first]);
+  const all = possibleAfter(none).map((first): DisturbanceSchedule => [first]);
   const sample = new Set(shuffle(random, all).slice(0, mostSingles));
   const singles = all.filter((single) => sample.has(single));
   yield* singles;
@@ -38,7 +38,7 @@ export function* generateSchedules(
  * Shuffles schedules so that their beginning is a good sample. The combinations of kinds take turns, so a crash, which
  * is possible everywhere, doesn't crowd out the rest. Disturbances that are close to each other tend to come first.
  */
-function shuffle(random: Random, all: readonly Schedule[]): readonly Schedule[] {
+function shuffle(random: Random, all: readonly DisturbanceSchedule[]): readonly DisturbanceSchedule[] {
   const shuffled = all
     .map((schedule) => ({ schedule, rank: random.next() * (1 + schedule.at(-1)!.place - schedule[0]!.place) }))
     .sort((one, other) => one.rank - other.rank)

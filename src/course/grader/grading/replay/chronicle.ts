@@ -1,7 +1,7 @@
 /** Everything that happens in a simulation, event by event, with the lines of the learner's code that were running. */
 import { isFaultName } from '../../../../engine/sim/faults.ts';
 import type { DurableStore } from '../../../../engine/sim/process.ts';
-import type { Effect } from '../../../../engine/sim/recorded-process.ts';
+import type { ProcessEffect } from '../../../../engine/sim/recorded-process.ts';
 import type { Micros } from '../../../../engine/sim/time.ts';
 import { isSyncTimer } from '../../../../engine/sim/timer.ts';
 import type { Envelope, TraceEvent } from '../../../../engine/sim/trace.ts';
@@ -34,11 +34,11 @@ export interface Write extends Located {
   /** Each key with its value, which is wire text. */
   readonly cells: (readonly [key: string, value: unknown])[];
   /** The first sync that began after this write. */
-  sync?: Sync;
+  sync?: SyncEvent;
   isErased?: boolean;
 }
 
-export interface Sync extends Located {
+export interface SyncEvent extends Located {
   readonly kind: 'sync';
   /** Counts the syncs of a node, from 1. */
   readonly ordinal: number;
@@ -46,7 +46,7 @@ export interface Sync extends Located {
   readonly writes: readonly Write[];
 }
 
-export interface Crash extends Located {
+export interface CrashEvent extends Located {
   readonly kind: 'crash';
   lost: readonly UnsyncedWrite[];
   erased: readonly Write[];
@@ -56,14 +56,14 @@ type Details =
   | { readonly kind: 'start' | 'restart' }
   | { readonly kind: 'command'; readonly command: string }
   | { readonly kind: 'timer'; readonly name: string; readonly delay: Micros }
-  | { readonly kind: 'synced'; readonly sync: Sync }
+  | { readonly kind: 'synced'; readonly sync: SyncEvent }
   | { readonly kind: 'deliver'; readonly send: Send; readonly isCopy: boolean }
   | { readonly kind: 'fault'; readonly fault: TraceEvent }
   | { readonly kind: 'read'; readonly key: string; readonly value: string }
   | { readonly kind: 'state'; readonly before: unknown; readonly after: unknown }
   | { readonly kind: 'note'; readonly text: string; readonly isBetweenSteps: boolean };
 
-export type RunEvent = Send | Write | Sync | Crash | (Located & Details);
+export type RunEvent = Send | Write | SyncEvent | CrashEvent | (Located & Details);
 
 /** Whether an event begins its step. */
 export function isInput({ kind }: RunEvent): boolean {
@@ -78,7 +78,7 @@ interface NodeMemory {
   /** How each timer was last set, by its name. */
   readonly timers: Map<string, { readonly delay: Micros; readonly lines: Lines }>;
   /** The syncs, by the name of the timer that ends each. */
-  readonly syncs: Map<string, Sync>;
+  readonly syncs: Map<string, SyncEvent>;
   syncCount: number;
   /** The writes since the node's last crash. */
   writes: Write[];
@@ -133,7 +133,7 @@ export class Chronicle {
   }
 
   /** Adds what the node of the present step has just done. */
-  did(effect: Effect, lines: Lines): void {
+  did(effect: ProcessEffect, lines: Lines): void {
     const located = { ...this.position, lines };
     const last = this.present.at(-1);
     if (effect[0] === 'send' && last?.kind === 'send') Object.assign(last, { lines });
@@ -200,7 +200,7 @@ export class Chronicle {
   private addSync(located: Located, timer: string): void {
     const { memory } = this;
     const writes = memory.writes.slice(memory.writes.findLastIndex((write) => write.sync) + 1);
-    const sync: Sync = { ...located, kind: 'sync', ordinal: ++memory.syncCount, writes };
+    const sync: SyncEvent = { ...located, kind: 'sync', ordinal: ++memory.syncCount, writes };
     for (const write of writes) write.sync = sync;
     memory.syncs.set(timer, sync);
     this.add(sync);

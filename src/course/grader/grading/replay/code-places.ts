@@ -1,12 +1,12 @@
 /** Finds the line of the learner's code behind an effect, and the method that ran in each step of a run. */
 import type { CodePlace } from '../../../../engine/check/monitor.ts';
-import type { Task } from '../../realm/task.ts';
+import type { LearnerCall } from '../../realm/task.ts';
 
 /** The lines that were running, the innermost first. */
 export type Lines = readonly CodePlace[];
 
 /** Finds places in the learner's own text. */
-export interface Sources {
+export interface CodeFinder {
   /** The place of a frame, whose column is in the compiled code. */
   placeOf(frame: CodePlace): CodePlace;
   /** The declaration of a method, such as `LamportClock.receive`. */
@@ -14,14 +14,14 @@ export interface Sources {
 }
 
 export class CodePlaces {
-  private readonly sources: Sources;
+  private readonly sources: CodeFinder;
   /** The methods that began or ended in each step, such as `LamportClock.receive`. */
   private readonly steps = new Map<number, ReadonlySet<string>>();
   private present = new Set<string>();
   /** The lines from which each line was reached. The test counts as a caller, too. */
   private readonly callers = new Map<string, Set<string>>();
 
-  constructor(sources: Sources) {
+  constructor(sources: CodeFinder) {
     this.sources = sources;
   }
 
@@ -30,7 +30,7 @@ export class CodePlaces {
     this.present = new Set();
   }
 
-  call(name: string, begin: () => Task): Task {
+  call(name: string, begin: () => LearnerCall): LearnerCall {
     this.present.add(name);
     const task = begin();
     if (!task.settled) task.whenSettled(() => void this.present.add(name));

@@ -1,15 +1,15 @@
 /** Finds the evidence among a run's events: the moments that the test has noted, and what crashes did in between. */
 import { MILLISECOND, type Micros } from '../../../../engine/sim/time.ts';
-import type { Finding } from '../../account/account.ts';
+import type { EventFinding } from '../../account/account.ts';
 import type { NotedMoment } from '../api.ts';
-import { NETWORK, type Crash, type RunEvent, type Write } from './chronicle.ts';
+import { NETWORK, type CrashEvent, type RunEvent, type Write } from './chronicle.ts';
 
 /** A sentence about a moment of a simulation. */
 export interface ToldMoment extends NotedMoment {
   readonly text: string;
 }
 
-export interface Mark extends Finding {
+export interface EvidenceMark extends EventFinding {
   /** The test's note; undefined if the evidence comes from the run itself. */
   readonly moment?: ToldMoment;
 }
@@ -17,7 +17,7 @@ export interface Mark extends Finding {
 export interface MarkedRun {
   /** The run's events, with the notes that are about none of them in particular. */
   readonly events: readonly RunEvent[];
-  readonly marks: ReadonlyMap<RunEvent, Mark>;
+  readonly marks: ReadonlyMap<RunEvent, EvidenceMark>;
 }
 
 type Steps = ReadonlyMap<number, readonly RunEvent[]>;
@@ -72,7 +72,7 @@ function findMeant(events: readonly RunEvent[], { effect, message }: NotedMoment
   );
 }
 
-type Marked = readonly [RunEvent, Mark];
+type Marked = readonly [RunEvent, EvidenceMark];
 
 /**
  * Marks a crash of each node that the evidence is about, or the write that it erased. A crash at a noted time is left
@@ -82,7 +82,8 @@ type Marked = readonly [RunEvent, Mark];
 function markCrashes(events: readonly RunEvent[], evidence: readonly RunEvent[], isExact: boolean): readonly Marked[] {
   return [...new Set(evidence.map(({ node }) => node))].flatMap((node): Marked[] => {
     const times = evidence.filter((event) => !isExact || event.node === node).map(({ time }) => time);
-    const isBetween = ({ time }: Crash): boolean => time > times[0]! && time < times.at(-1)! && !times.includes(time);
+    const isBetween = ({ time }: CrashEvent): boolean =>
+      time > times[0]! && time < times.at(-1)! && !times.includes(time);
     const crashes = crashesIn(events).filter((crash) => crash.node === node && isBetween(crash));
     const losses = crashes.flatMap((crash) => {
       const last = evidence.findLast((event) => event.node === node && event.step < crash.step);
@@ -102,13 +103,13 @@ function markOnlyLoss(events: readonly RunEvent[]): readonly Marked[] {
   return losses.length === 1 ? [[losses[0]!, { ...LOST, role: 'context' }]] : [];
 }
 
-const LOST: Mark = { remark: 'lost in the crash', role: 'cause' };
+const LOST: EvidenceMark = { remark: 'lost in the crash', role: 'cause' };
 
 /**
  * Finds the suspect writes among those that a crash erased. Correct code loses writes, too, so a loss is suspect only
  * if the node never synced, or sent something before it had.
  */
-function findLosses(events: readonly RunEvent[], crash: Crash): readonly Write[] {
+function findLosses(events: readonly RunEvent[], crash: CrashEvent): readonly Write[] {
   return crash.erased.filter(
     (write) =>
       !write.sync ||
@@ -118,6 +119,6 @@ function findLosses(events: readonly RunEvent[], crash: Crash): readonly Write[]
   );
 }
 
-function crashesIn(events: readonly RunEvent[]): readonly Crash[] {
+function crashesIn(events: readonly RunEvent[]): readonly CrashEvent[] {
   return events.filter((event) => event.kind === 'crash');
 }

@@ -5,8 +5,8 @@ import { capitalized } from '../../../../shared/util/text.ts';
 import type { Account, AccountEvent } from '../../account/account.ts';
 import { NETWORK, type RunEvent } from './chronicle.ts';
 import type { CodePlaces } from './code-places.ts';
-import type { Mark, MarkedRun } from './evidence.ts';
-import type { Narration, Narrator } from './narrator.ts';
+import type { EvidenceMark, MarkedRun } from './evidence.ts';
+import type { NarratedEvent, ReplayNarrator } from './narrator.ts';
 import { hasNotes, selectShown, withOneArrowEach } from './selection.ts';
 import { findRecurring } from './traffic.ts';
 
@@ -20,15 +20,15 @@ const RECURRING: AccountEvent = {
   isShown: true,
 };
 
-export class Explanation {
+export class FailureExplanation {
   private readonly run: MarkedRun;
   private readonly shown: ReadonlySet<RunEvent>;
   private readonly hasRecurring: boolean;
-  private readonly narrator: Narrator;
+  private readonly narrator: ReplayNarrator;
   private readonly places: CodePlaces;
 
   /** @param thrownIn the step in which the learner's code threw, if it did */
-  constructor(run: MarkedRun, narrator: Narrator, places: CodePlaces, thrownIn: number | undefined) {
+  constructor(run: MarkedRun, narrator: ReplayNarrator, places: CodePlaces, thrownIn: number | undefined) {
     // A node's first state is no news, and a change has no label if the exercise's words leave out its fields.
     const isNews = (event: RunEvent): boolean =>
       event.kind !== 'state' ||
@@ -96,7 +96,7 @@ export class Explanation {
     };
   }
 
-  private narrate(event: RunEvent): Narration {
+  private narrate(event: RunEvent): NarratedEvent {
     const { marks } = this.run;
     const narration = this.narrator.narrate(event);
     const moment = marks.get(event)?.moment;
@@ -122,7 +122,10 @@ export class Explanation {
     );
   }
 
-  private methodOf(event: RunEvent, { moment }: Mark): Pick<AccountEvent, 'method' | 'declaration'> | undefined {
+  private methodOf(
+    event: RunEvent,
+    { moment }: EvidenceMark,
+  ): Pick<AccountEvent, 'method' | 'declaration'> | undefined {
     const hasRun = event.kind !== 'note' || !event.isBetweenSteps;
     const name = moment?.method ?? (hasRun ? this.places.methodAt(event.step) : undefined);
     if (!name?.includes('.')) return undefined;

@@ -18,14 +18,14 @@ import { isGuestTimer } from '../../realm/life.ts';
 import { decode } from '../../realm/wire.ts';
 import { TEST_TIMER } from '../behavior.ts';
 import { describeLostWrites, formatWholeDuration } from '../words.ts';
-import { NETWORK, type Crash, type RunEvent, type Send, type Write } from './chronicle.ts';
+import { NETWORK, type CrashEvent, type RunEvent, type Send, type Write } from './chronicle.ts';
 
-export type Narration = Omit<AccountEvent, 'place' | 'finding' | 'isShown'>;
+export type NarratedEvent = Omit<AccountEvent, 'place' | 'finding' | 'isShown'>;
 
 /** The most keys of a write to name. */
 const MAX_CELLS = 3;
 
-export class Narrator {
+export class ReplayNarrator {
   readonly names: readonly string[];
   private readonly words: ProgramWords;
   private readonly read: (message: unknown) => unknown;
@@ -37,10 +37,10 @@ export class Narrator {
     this.read = read;
   }
 
-  narrate(event: RunEvent): Narration {
+  narrate(event: RunEvent): NarratedEvent {
     const from = event.node === NETWORK ? undefined : event.node;
     const name = this.names[event.node] ?? '';
-    const told = (kind: Narration['kind'], label: string, sentence = `${name} ${label}`): Narration => ({
+    const told = (kind: NarratedEvent['kind'], label: string, sentence = `${name} ${label}`): NarratedEvent => ({
       kind,
       from,
       label,
@@ -129,7 +129,7 @@ function nameTimer(name: string): string {
   return tag.includes(' ') ? `timer “${tag}”` : `${tag} timer`;
 }
 
-function crashLabel(name: string, { erased: [write] }: Crash): string {
+function crashLabel(name: string, { erased: [write] }: CrashEvent): string {
   const loss = write?.sync ? ` before sync ${write.sync.ordinal} ends` : ' with an unsynced write';
   return `${capitalized(name)} crashes${write ? loss : ''}`;
 }

@@ -1,6 +1,11 @@
 /** Runs a simulation and records it: for the panel, which repeats it, and for the explanation of its failure. */
 import type { Context } from '../../../../engine/sim/process.ts';
-import { RecordedProcess, type Effect, type RunRecord, type Turn } from '../../../../engine/sim/recorded-process.ts';
+import {
+  RecordedProcess,
+  type ProcessEffect,
+  type RunRecord,
+  type ProcessReaction,
+} from '../../../../engine/sim/recorded-process.ts';
 import type { Schedule } from '../../../../engine/sim/schedule.ts';
 import { MILLISECOND, type Micros } from '../../../../engine/sim/time.ts';
 import type { ProgramWords } from '../../../../simulation/catalog/user-systems/program/words.ts';
@@ -13,21 +18,21 @@ import { plainOf } from '../plain.ts';
 import { Simulation, type Simulated } from '../simulation.ts';
 import { nodeNames } from '../words.ts';
 import { Chronicle } from './chronicle.ts';
-import { CodePlaces, type Sources } from './code-places.ts';
+import { CodePlaces, type CodeFinder } from './code-places.ts';
 import { markEvidence, type ToldMoment } from './evidence.ts';
-import { Explanation } from './explanation.ts';
-import { Narrator } from './narrator.ts';
+import { FailureExplanation } from './explanation.ts';
+import { ReplayNarrator } from './narrator.ts';
 
 /** The most steps to record. */
 const MAX_STEPS = 50_000;
 
 /** The learner's code, and what the exercise calls its nodes, states and messages. */
-export interface Subject {
-  readonly sources: Sources;
+export interface RecordedCode {
+  readonly sources: CodeFinder;
   readonly words: ProgramWords;
 }
 
-interface RecorderOptions extends Subject {
+interface RecorderOptions extends RecordedCode {
   /** The schedule that replaces the simulation's own faults. */
   readonly schedule: Schedule | undefined;
   /** How many steps to go on after the failure, to show its consequences. */
@@ -42,14 +47,14 @@ export interface Recording {
 
 export class Recorder<Message> {
   private readonly realm: Realm;
-  private readonly lives: Turn[][][];
+  private readonly lives: ProcessReaction[][][];
   private readonly simulation: Simulation<Message>;
   private readonly seed: number;
   private readonly clients: readonly number[];
   private readonly stepsAfter: number;
   private readonly chronicle = new Chronicle();
   private readonly codePlaces: CodePlaces;
-  private readonly narrator: Narrator;
+  private readonly narrator: ReplayNarrator;
   private readonly moments: ToldMoment[] = [];
   private phase: 'step' | 'check' | 'over' = 'step';
   private until: Micros;
@@ -68,7 +73,7 @@ export class Recorder<Message> {
     this.seed = seed;
     this.stepsAfter = stepsAfter;
     this.codePlaces = new CodePlaces(sources);
-    this.narrator = new Narrator(names, words, message);
+    this.narrator = new ReplayNarrator(names, words, message);
     this.clients = [...names.keys()].slice(options.nodes - (options.clients?.count ?? 0));
     this.until = Math.round(options.until * MILLISECOND);
     this.lives = names.map(() => []);
@@ -143,7 +148,7 @@ export class Recorder<Message> {
     const first = noted.find((event) => marked.marks.get(event)!.moment!.isFailure);
     // A test may find a failure only after the run. The failure then dates from the last moment that shows it.
     const { step } = first ?? this.failure ?? noted.at(-1) ?? simulator;
-    const explanation = new Explanation(marked, this.narrator, this.codePlaces, thrownIn);
+    const explanation = new FailureExplanation(marked, this.narrator, this.codePlaces, thrownIn);
     const evidence = explanation.evidence();
     return {
       run: { ...run, failure: { step, message, ...(evidence.length > 0 && { evidence }) } },
@@ -164,7 +169,7 @@ export class Recorder<Message> {
     return state;
   }
 
-  private did(effect: Effect): void {
+  private did(effect: ProcessEffect): void {
     // The effect `sync` is the end of a sync, which the machine causes, and not the learner's code.
     if (this.failure || this.phase === 'check' || effect[0] === 'sync') return;
     const lines = this.realm.callSites();

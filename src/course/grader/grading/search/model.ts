@@ -1,6 +1,6 @@
 /** Runs learner processes on the nodes of a search, and shows the search's worlds to a test. */
 import type { Context } from '../../../../engine/sim/process.ts';
-import type { Invariant, NodeView, SearchModel, WorldView } from '../../../../engine/check/search/model.ts';
+import type { Invariant, WorldNode, SearchModel, WorldView } from '../../../../engine/check/search/model.ts';
 import { Disk } from '../../../../engine/sim/storage.ts';
 import type { SearchGoals } from '../../../../engine/check/search/goals.ts';
 import type { NodeSpec } from '../../../../engine/sim/system.ts';
@@ -87,10 +87,10 @@ class SeenWorld implements SearchedWorld {
 class SeenNode implements SearchedNode {
   readonly id: number;
   readonly isUp: boolean;
-  private readonly node: NodeView;
+  private readonly node: WorldNode;
   private readonly reader: WorldReader;
 
-  constructor(node: NodeView, reader: WorldReader) {
+  constructor(node: WorldNode, reader: WorldReader) {
     this.id = node.id;
     this.isUp = node.isUp;
     this.node = node;

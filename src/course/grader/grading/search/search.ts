@@ -1,7 +1,7 @@
 /** `t.search` looks for a run in which the learner's processes fail, and tells the shortest one that it finds. */
 import { counted } from '../../../../shared/util/numbers.ts';
 import { BreadthFirst } from '../../../../engine/check/search/breadth-first.ts';
-import type { Failure, Path, SearchGoals } from '../../../../engine/check/search/goals.ts';
+import type { GoalFailure, Path, SearchGoals } from '../../../../engine/check/search/goals.ts';
 import { Unrepeatable } from '../../../../engine/check/search/locals.ts';
 import { minimize } from '../../../../engine/check/search/minimize.ts';
 import type { Space } from '../../../../engine/check/search/space.ts';
@@ -140,7 +140,7 @@ function wander(
 function shortenPath(
   space: Space<string>,
   goals: SearchGoals<string>,
-  { path, property, message }: { readonly path: Path } & Failure,
+  { path, property, message }: { readonly path: Path } & GoalFailure,
 ): Found {
   return buildWay(space, minimize(space, goals, path, { property, message }, TRIES).path);
 }

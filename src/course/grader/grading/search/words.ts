@@ -1,6 +1,6 @@
 /** Describes the steps of a search in sentences. */
 import { listed } from '../../../../shared/util/text.ts';
-import type { NodeView, SentMessage, WorldView } from '../../../../engine/check/search/model.ts';
+import type { WorldNode, SentMessage, WorldView } from '../../../../engine/check/search/model.ts';
 import { isGuestTimer } from '../../realm/life.ts';
 import { decode } from '../../realm/wire.ts';
 import { formatInline } from '../words.ts';
@@ -45,7 +45,7 @@ function describeHappening(step: SearchStep, { nodes }: WorldView<string>): stri
 }
 
 /** Names the writes that a crash erases. */
-function describeErasedWrites(node: NodeView | undefined): string {
+function describeErasedWrites(node: WorldNode | undefined): string {
   const keys = [...new Set(node?.disk.unsynced.map((write) => ('key' in write ? `"${write.key}"` : '')))];
   return keys.length === 0 ? '' : ` and loses ${listed(keys)}, which ${keys.length === 1 ? 'was' : 'were'} not synced`;
 }

@@ -8,7 +8,7 @@ const FRACTIONS = 1_000_000;
  * A random source that remembers its choices as small numbers, of which 0 is the simplest. Given the same numbers, it
  * repeats its choices. Given smaller ones, it makes simpler choices, which could have come up by chance as well.
  */
-export class Choices implements Draw {
+export class RecordedChoices implements Draw {
   readonly made: number[] = [];
   /** The number of options at each choice. */
   private readonly bounds: number[] = [];

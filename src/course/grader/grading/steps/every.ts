@@ -1,8 +1,8 @@
 /** Lists all runs of a few steps, for steps with few variants. */
 import { Misuse } from '../../realm/grading-error.ts';
 import type { StepsOptions } from '../api.ts';
-import { Choices } from './choices.ts';
-import type { Drawn, Plan } from './plan.ts';
+import { RecordedChoices } from './choices.ts';
+import type { DrawnChoices, StepPlan } from './plan.ts';
 
 const MAX_RUNS = 100_000;
 
@@ -13,11 +13,11 @@ const MAX_RUNS = 100_000;
 export function listAllPlans<Step, Setting>(
   { step, setting }: StepsOptions<Step, Setting>,
   longest: number,
-): readonly Plan[] {
+): readonly StepPlan[] {
   const settings = setting ? listVariants(setting) : [[]];
   const variants = listVariants(step);
-  const plans: Plan[] = [];
-  let runs: readonly Plan['steps'][] = [[]];
+  const plans: StepPlan[] = [];
+  let runs: readonly StepPlan['steps'][] = [[]];
   for (let length = 1; length <= longest; length++) {
     if (runs.length * variants.length * settings.length > MAX_RUNS) throw tooMany(length);
     runs = runs.flatMap((run) => variants.map((variant) => [...run, variant]));
@@ -27,10 +27,10 @@ export function listAllPlans<Step, Setting>(
 }
 
 /** Lists every possible result of a draw. */
-function listVariants(draw: (random: Choices) => unknown): readonly Drawn[] {
-  const variants: Drawn[] = [];
-  for (let next: Drawn | undefined = []; next;) {
-    const choices = new Choices(next);
+function listVariants(draw: (random: RecordedChoices) => unknown): readonly DrawnChoices[] {
+  const variants: DrawnChoices[] = [];
+  for (let next: DrawnChoices | undefined = []; next;) {
+    const choices = new RecordedChoices(next);
     draw(choices);
     variants.push(choices.made);
     if (variants.length > MAX_RUNS) throw tooMany(1);

@@ -2,11 +2,11 @@
 import { shrink } from '../../../../engine/check/shrink.ts';
 
 /** The choices of one draw. */
-export type Drawn = readonly number[];
+export type DrawnChoices = readonly number[];
 
-export interface Plan {
-  readonly setting: Drawn;
-  readonly steps: readonly Drawn[];
+export interface StepPlan {
+  readonly setting: DrawnChoices;
+  readonly steps: readonly DrawnChoices[];
 }
 
 const MAX_STEPS = 50_000;
@@ -16,14 +16,14 @@ const MAX_STEPS = 50_000;
  * @param plan one that fails
  * @param budget the most steps in all attempts together
  */
-export function shrinkPlan(plan: Plan, fails: (plan: Plan) => boolean, budget = MAX_STEPS): Plan {
+export function shrinkPlan(plan: StepPlan, fails: (plan: StepPlan) => boolean, budget = MAX_STEPS): StepPlan {
   let left = budget;
-  const tries = (candidate: Plan): boolean => {
+  const tries = (candidate: StepPlan): boolean => {
     left -= candidate.steps.length + 1;
     return left > 0 && fails(candidate);
   };
   let present = withoutEnd(plan, tries);
-  for (let before: Plan | undefined; present !== before;) {
+  for (let before: StepPlan | undefined; present !== before;) {
     before = present;
     const { setting } = present;
     const { items } = shrink(present.steps, (steps) => tries({ setting, steps }));
@@ -34,17 +34,17 @@ export function shrinkPlan(plan: Plan, fails: (plan: Plan) => boolean, budget = 
 }
 
 /** Removes the steps after the failure. Every longer run fails as well. */
-function withoutEnd({ setting, steps }: Plan, fails: (plan: Plan) => boolean): Plan {
+function withoutEnd({ setting, steps }: StepPlan, fails: (plan: StepPlan) => boolean): StepPlan {
   const length = findLeast(steps.length, (count) => fails({ setting, steps: steps.slice(0, count) }));
   return { setting, steps: steps.slice(0, length) };
 }
 
-function withSmallerNumbers(plan: Plan, fails: (plan: Plan) => boolean): Plan {
+function withSmallerNumbers(plan: StepPlan, fails: (plan: StepPlan) => boolean): StepPlan {
   let present = plan;
   const draws = [plan.setting, ...plan.steps];
   for (const [index, drawn] of draws.entries()) {
     for (const drawIndex of drawn.keys()) {
-      const withChoice = (choice: number): Plan => {
+      const withChoice = (choice: number): StepPlan => {
         const [setting = [], ...steps] = [present.setting, ...present.steps].map((each, at) =>
           at === index ? each.with(drawIndex, choice) : each,
         );

@@ -2,24 +2,24 @@
 import { reasonOf } from '../failures.ts';
 import type { Grading, StepsOptions } from '../api.ts';
 import type { Random } from '../../../../engine/sim/random.ts';
-import type { Stage } from '../histories/player.ts';
-import { Choices } from './choices.ts';
-import { shrinkPlan, type Drawn, type Plan } from './plan.ts';
+import type { HistoryMachine } from '../histories/player.ts';
+import { RecordedChoices } from './choices.ts';
+import { shrinkPlan, type DrawnChoices, type StepPlan } from './plan.ts';
 
 const STEPS = 50;
 
-export type Body = (t: Grading & Stage) => void;
+export type StepsBody = (t: Grading & HistoryMachine) => void;
 
 /** Runs a body with a new tester, always with the same seed, and returns what the body throws. */
 export interface Attempts {
   /** Runs the body without output. */
-  quietly(body: Body): Error | undefined;
-  aloud(body: Body): Error | undefined;
+  quietly(body: StepsBody): Error | undefined;
+  aloud(body: StepsBody): Error | undefined;
   beforeShrinking?(failure: Error): void;
 }
 
 /** Draws a random run. */
-export function randomPlan<Step, Setting>(random: Random, options: StepsOptions<Step, Setting>): Plan {
+export function randomPlan<Step, Setting>(random: Random, options: StepsOptions<Step, Setting>): StepPlan {
   return {
     setting: draw(random, options.setting).drawn,
     steps: Array.from({ length: options.steps ?? STEPS }, () => draw(random, options.step).drawn),
@@ -30,9 +30,13 @@ export function randomPlan<Step, Setting>(random: Random, options: StepsOptions<
  * Runs the steps of a plan, and shrinks them if they fail.
  * @throws the failure of the smallest run
  */
-export function runSteps<Step, Setting>(plan: Plan, options: StepsOptions<Step, Setting>, attempts: Attempts): void {
+export function runSteps<Step, Setting>(
+  plan: StepPlan,
+  options: StepsOptions<Step, Setting>,
+  attempts: Attempts,
+): void {
   const runOf =
-    ({ setting, steps }: Plan) =>
+    ({ setting, steps }: StepPlan) =>
     (t: Grading): void =>
       options.run(
         t,
@@ -45,9 +49,9 @@ export function runSteps<Step, Setting>(plan: Plan, options: StepsOptions<Step, 
 
 /** Shrinks a run that has failed, and repeats the smallest one with output. */
 export function failWithSmallest(
-  plan: Plan,
+  plan: StepPlan,
   failure: Error,
-  runOf: (plan: Plan) => Body,
+  runOf: (plan: StepPlan) => StepsBody,
   attempts: Attempts,
   budget?: number,
 ): never {
@@ -58,9 +62,9 @@ export function failWithSmallest(
 }
 
 function draw<Value>(
-  source: Random | Drawn,
-  how: ((random: Choices) => Value) | undefined,
-): { readonly value: Value; readonly drawn: Drawn } {
-  const choices = new Choices(source);
+  source: Random | DrawnChoices,
+  how: ((random: RecordedChoices) => Value) | undefined,
+): { readonly value: Value; readonly drawn: DrawnChoices } {
+  const choices = new RecordedChoices(source);
   return { value: how?.(choices) as Value, drawn: choices.made };
 }

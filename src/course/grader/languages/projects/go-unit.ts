@@ -20,7 +20,7 @@ export interface Import {
   readonly start: number;
 }
 
-export interface Unit extends SourceFile {
+export interface GoUnit extends SourceFile {
   readonly folder: string;
   readonly package: string;
   /** The text without comments, and with only the quotes of literals. */
@@ -42,7 +42,7 @@ export function isIgnored({ path, text }: SourceFile): boolean {
   return /^_|_test\.go$/.test(fileNameOf(path)) || OTHER_TAG.test(text);
 }
 
-export function readUnit({ path, text }: SourceFile): Unit {
+export function readUnit({ path, text }: SourceFile): GoUnit {
   const code = text.replace(COMMENT_OR_LITERAL, (found) =>
     found.startsWith('/') ? blank(found) : `"${blank(found.slice(1, -1))}"`,
   );

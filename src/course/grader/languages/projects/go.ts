@@ -3,12 +3,13 @@
  * nothing is downloaded and go.mod may ask for any version. For that, imports of the project's own packages become
  * relative.
  */
+import type { TextEdit } from '../../../../shared/util/text-positions.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import { capitalized } from '../../../../shared/util/text.ts';
 import type { SourceFile } from '../../verdict.ts';
-import { applyEdits, type Edit } from '../source-text.ts';
-import { isIgnored, readUnit, type Unit } from './go-unit.ts';
-import { fileNameOf, FIT, folderOf, type Layout, type Project } from './layout.ts';
+import { applyEdits } from '../source-text.ts';
+import { isIgnored, readUnit, type GoUnit } from './go-unit.ts';
+import { fileNameOf, FIT, folderOf, type ProjectLayout, type Project } from './layout.ts';
 import { keepLowest, sharedDepth } from './ranking.ts';
 
 /** Takes the place of the package `sync`, whose locks would block outside of virtual time. It is in `go/gopath`. */
@@ -32,9 +33,9 @@ const TWINNED = [
 const NO_MAIN = 'There is no func main. As in the starter, main has to call Run with your constructors and functions.';
 
 /** Finds the folder that an import names; undefined if it isn't one of the project's. */
-type Locate = (imported: string, from: Unit) => string | undefined;
+type Locate = (imported: string, from: GoUnit) => string | undefined;
 
-export const goLayout: Layout = {
+export const goLayout: ProjectLayout = {
   rateEntry(file) {
     const { declared, code } = readUnit(file);
     if (isIgnored(file) || !declared.includes('main')) return FIT.none;
@@ -48,7 +49,7 @@ export const goLayout: Layout = {
     const drivers = others.filter(({ path }) => fileNameOf(path) === 'dsim.go').map(readUnit);
     const locate = createLocator(others, new Set([...units, ...drivers].map(({ folder }) => folder)));
     const needed = selectNeeded(main, units, locate, exports);
-    const projectOf = (used: readonly Unit[]): Project => {
+    const projectOf = (used: readonly GoUnit[]): Project => {
       // A learner may have moved the driver into a package of its own, so that other packages can call it.
       const imported = used.flatMap((unit) => importedFolders(unit, locate));
       const home = drivers.find((driver) => driver.package !== 'main' && imported.includes(driver.folder));
@@ -86,12 +87,12 @@ function createLocator(files: readonly SourceFile[], folders: ReadonlySet<string
   };
 }
 
-function importedFolders(unit: Unit, locate: Locate): readonly string[] {
+function importedFolders(unit: GoUnit, locate: Locate): readonly string[] {
   return unit.imports.flatMap(({ path }) => locate(path, unit) ?? []);
 }
 
 /** Selects the files that `go build` compiles: those in the folder of `main`, and in every folder that is imported. */
-function selectPackages(main: Unit, units: readonly Unit[], locate: Locate): readonly Unit[] {
+function selectPackages(main: GoUnit, units: readonly GoUnit[], locate: Locate): readonly GoUnit[] {
   const used = new Set([main]);
   for (const unit of used) {
     const folders = [unit.folder, ...importedFolders(unit, locate)];
@@ -104,12 +105,17 @@ function selectPackages(main: Unit, units: readonly Unit[], locate: Locate): rea
  * Selects the files that declare something that the solution still lacks, which leaves out demos, drafts and backups.
  * It goes by names alone, so it may miss a file, such as one with the methods of an alias.
  */
-function selectNeeded(main: Unit, units: readonly Unit[], locate: Locate, exports: readonly string[]): readonly Unit[] {
+function selectNeeded(
+  main: GoUnit,
+  units: readonly GoUnit[],
+  locate: Locate,
+  exports: readonly string[],
+): readonly GoUnit[] {
   const used = [main];
   const exported = exports.flatMap((name) => [capitalized(name), `New${name}`]);
   const imports = new Map([main, ...units].map((unit) => [unit, importedFolders(unit, locate)]));
-  const importersOf = (folder: string): readonly Unit[] => used.filter((unit) => imports.get(unit)?.includes(folder));
-  const isNeeded = (unit: Unit): boolean => {
+  const importersOf = (folder: string): readonly GoUnit[] => used.filter((unit) => imports.get(unit)?.includes(folder));
+  const isNeeded = (unit: GoUnit): boolean => {
     const siblings = used.filter(({ folder }) => folder === unit.folder);
     const users = [...siblings, ...importersOf(unit.folder)];
     if (used.includes(unit) || users.length === 0 || unit.declared.includes('main')) return false;
@@ -125,15 +131,15 @@ function selectNeeded(main: Unit, units: readonly Unit[], locate: Locate, export
   // A backup usually has the name of its original and something more.
   const candidates = units.toSorted((one, other) => one.path.length - other.path.length);
   // An imported package has to exist, even if none of its names are used.
-  const isMissing = ({ folder }: Unit): boolean =>
+  const isMissing = ({ folder }: GoUnit): boolean =>
     importersOf(folder).length > 0 && !used.some((unit) => unit.folder === folder);
-  const findNext = (): Unit | undefined => candidates.find(isNeeded) ?? candidates.find(isMissing);
+  const findNext = (): GoUnit | undefined => candidates.find(isNeeded) ?? candidates.find(isMissing);
   for (let next = findNext(); next; next = findNext()) used.push(next);
   return used;
 }
 
 /** Returns a file for each package. Go lists a package's imports before `dsim/rewrite` adds those that its edits need. */
-function importTwins(units: readonly Unit[]): readonly SourceFile[] {
+function importTwins(units: readonly GoUnit[]): readonly SourceFile[] {
   return [...groupBy(units, ({ folder }) => folder)].map(([folder, own]) => {
     const imported = own.flatMap(({ imports }) => imports.map(({ path }) => path));
     const twins = TWINNED.filter((path) => imported.includes(path)).map((path) => `dsim/std/${path}`);
@@ -143,7 +149,7 @@ function importTwins(units: readonly Unit[]): readonly SourceFile[] {
   });
 }
 
-function rewriteImports(unit: Unit, locate: Locate): readonly Edit[] {
+function rewriteImports(unit: GoUnit, locate: Locate): readonly TextEdit[] {
   const rewrite = (imported: string): string => {
     const folder = locate(imported, unit);
     if (folder === undefined) return imported === 'sync' ? SYNC_TWIN : imported;

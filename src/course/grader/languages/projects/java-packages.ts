@@ -2,7 +2,7 @@
 import type { SourceFile } from '../../verdict.ts';
 import { blankCommentsAndLiterals, DRIVER_PACKAGE, IMPORT, replace } from '../java-source.ts';
 import { blank, blankBlocks } from '../source-text.ts';
-import { PACKAGE, type Unit } from './java-unit.ts';
+import { PACKAGE, type JavaUnit } from './java-unit.ts';
 import { fileNameOf, folderOf } from './layout.ts';
 
 /** Tells `DsimModules` the file of each top-level class, since a stack frame has no folder. */
@@ -28,11 +28,11 @@ const KEYWORDS = new Set(
 );
 
 /** @param all the project's files, including the unused ones */
-export function arrangePackages(used: readonly Unit[], all: readonly Unit[]): readonly SourceFile[] {
+export function arrangePackages(used: readonly JavaUnit[], all: readonly JavaUnit[]): readonly SourceFile[] {
   // Files in a single folder become one package, so that they work together whatever their package lines say.
   const isFlat = new Set(used.map(({ path }) => folderOf(path))).size === 1;
   const merged = isFlat ? used.find((unit) => unit.package !== '')?.package : undefined;
-  const packageOf = (unit: Unit): string => legalize(merged ?? unit.package);
+  const packageOf = (unit: JavaUnit): string => legalize(merged ?? unit.package);
   const classes = used.flatMap((unit) => unit.topLevel.map((type) => ({ unit, type })));
   const moved = new Map(classes.map(({ unit, type }) => [qualify(unit.package, type), qualify(packageOf(unit), type)]));
   const imported = new Set(used.flatMap(({ imports }) => imports));
@@ -77,7 +77,7 @@ function qualify(packageName: string, type: string): string {
 }
 
 /** Removes `public` from the classes that aren't in a file of their own name, which javac would refuse. */
-function withoutMisplacedPublic({ path, text }: Unit): string {
+function withoutMisplacedPublic({ path, text }: JavaUnit): string {
   const isAtHome = (type: string): boolean => fileNameOf(path) === `${type}.java`;
   const outline = blankBlocks(blankCommentsAndLiterals(text));
   return replace(text, PUBLIC_TYPE, ([word, type = '']) => (isAtHome(type) ? undefined : blank(word)), outline);

@@ -7,7 +7,7 @@ export const PACKAGE = /\bpackage\s+([\p{L}\w.]+)\s*;/gu;
 const DOTTED_NAME = /(?<![\p{L}\w$.])[\p{L}_$][\p{L}\w$]*(?:\s*\.\s*[\p{L}\w$]+)*/gu;
 
 /** A compilation unit. */
-export interface Unit extends SourceFile {
+export interface JavaUnit extends SourceFile {
   /** The name of the file's package, which is empty for the unnamed package. */
   readonly package: string;
   readonly imports: readonly string[];
@@ -18,7 +18,7 @@ export interface Unit extends SourceFile {
   readonly references: ReadonlySet<string>;
 }
 
-export function readUnit({ path, text }: SourceFile): Unit {
+export function readUnit({ path, text }: SourceFile): JavaUnit {
   const body = bodyOf(text);
   const imports = listCaptures(blankCommentsAndLiterals(text), IMPORT);
   const imported = imports.map((name) => name.split('.').at(-1));

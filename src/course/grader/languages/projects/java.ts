@@ -3,14 +3,14 @@ import type { SourceFile } from '../../verdict.ts';
 import { adaptJava, bodyOf, blankCommentsAndLiterals, IMPORT, replace, TYPE_DECLARATION } from '../java-source.ts';
 import { applyEdits, blank, listCaptures, findClosingBracket } from '../source-text.ts';
 import { arrangePackages } from './java-packages.ts';
-import { readUnit, type Unit } from './java-unit.ts';
-import { fileNameOf, FIT, folderOf, type Layout } from './layout.ts';
+import { readUnit, type JavaUnit } from './java-unit.ts';
+import { fileNameOf, FIT, folderOf, type ProjectLayout } from './layout.ts';
 import { asideness, keepLowest, sharedDepth } from './ranking.ts';
 
 /** The class whose static methods are the exported functions. */
 const MAIN_CLASS = 'Solution';
 
-export const javaLayout: Layout = {
+export const javaLayout: ProjectLayout = {
   rateEntry(file, { exports }) {
     const [first = MAIN_CLASS] = exports.flatMap(classNamesOf);
     const name = fileNameOf(file.path).toLowerCase();
@@ -38,10 +38,10 @@ function classNamesOf(exported: string): readonly string[] {
   return /^[a-z]/.test(exported) ? [MAIN_CLASS] : [exported, exported.replace(/Error$/, 'Exception')];
 }
 
-function selectUnits(entry: Unit, units: readonly Unit[], exports: readonly string[]): readonly Unit[] {
-  const used = new Set<Unit>();
+function selectUnits(entry: JavaUnit, units: readonly JavaUnit[], exports: readonly string[]): readonly JavaUnit[] {
+  const used = new Set<JavaUnit>();
   /** Uses the best of the files that declare a class, unless one of them is in use already. */
-  const useOneOf = (candidates: readonly Unit[], names: readonly string[], from: Unit): void => {
+  const useOneOf = (candidates: readonly JavaUnit[], names: readonly string[], from: JavaUnit): void => {
     if (candidates.some((unit) => used.has(unit))) return;
     const [best] = keepLowest(
       candidates,
@@ -51,7 +51,7 @@ function selectUnits(entry: Unit, units: readonly Unit[], exports: readonly stri
     );
     if (best) use(best);
   };
-  const use = (unit: Unit): void => {
+  const use = (unit: JavaUnit): void => {
     used.add(unit);
     for (const name of unit.references) useOneOf(resolve(name, unit, units), name.split('.'), unit);
   };
@@ -64,7 +64,7 @@ function selectUnits(entry: Unit, units: readonly Unit[], exports: readonly stri
 }
 
 /** The files that may declare what a name such as `Entry.of` or `com.shop.Entry` begins with, by Java's scopes. */
-function resolve(reference: string, from: Unit, units: readonly Unit[]): readonly Unit[] {
+function resolve(reference: string, from: JavaUnit, units: readonly JavaUnit[]): readonly JavaUnit[] {
   const [first = ''] = reference.split('.');
   const named = units.filter(({ topLevel }) => topLevel.includes(first));
   const scopes = [

@@ -31,7 +31,7 @@ export interface Project {
 /** How well a file fits as the entry. */
 export const FIT = { none: 0, possible: 1, likely: 2, certain: 3 } as const;
 
-export interface Layout {
+export interface ProjectLayout {
   rateEntry(file: SourceFile, contents: Contents): (typeof FIT)[keyof typeof FIT];
   arrange(entry: SourceFile, contents: Contents): Project;
 }

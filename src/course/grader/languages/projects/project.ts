@@ -4,11 +4,11 @@ import type { SourceFile } from '../../verdict.ts';
 import type { Language } from '../language.ts';
 import { goLayout } from './go.ts';
 import { javaLayout } from './java.ts';
-import { FIT, type Contents, type Layout, type Project } from './layout.ts';
+import { FIT, type Contents, type ProjectLayout, type Project } from './layout.ts';
 import { pythonLayout } from './python.ts';
 import { asideness, rankEntries } from './ranking.ts';
 
-const LAYOUTS: Readonly<Record<string, Layout>> = { python: pythonLayout, java: javaLayout, go: goLayout };
+const LAYOUTS: Readonly<Record<string, ProjectLayout>> = { python: pythonLayout, java: javaLayout, go: goLayout };
 
 /** Finds the files that fit best as the entry. There are several only if nothing tells them apart. */
 export function findEntries(

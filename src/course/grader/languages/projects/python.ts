@@ -1,9 +1,9 @@
 /** Python projects. The interpreter loads only what is imported, and `dsim_driver/imports.py` tells it where to look. */
 import { ownerPattern } from '../declarations.ts';
 import { nameIn, python } from '../language.ts';
-import { fileNameOf, FIT, type Layout } from './layout.ts';
+import { fileNameOf, FIT, type ProjectLayout } from './layout.ts';
 
-export const pythonLayout: Layout = {
+export const pythonLayout: ProjectLayout = {
   rateEntry({ path, text }, { exports }) {
     if (/(?:^|\/)solution(?:\/__init__)?\.py$/i.test(path)) return FIT.certain;
     if (!/^\w+\.py$/.test(fileNameOf(path))) return FIT.none;

@@ -1,7 +1,7 @@
 import type { ContextGuest, HostBridge } from '../bridge.ts';
 import type { Codec } from './codec.ts';
 import type { Intrinsics } from './intrinsics.ts';
-import type { Life, Lives } from './lives.ts';
+import type { GuestLife, Lives } from './lives.ts';
 import type { Modules } from './modules.ts';
 import type { PromiseWatch } from './promise-watch.ts';
 
@@ -16,7 +16,7 @@ export function createGuest(
 ): ContextGuest {
   const { apply, construct, TypeError } = intrinsics;
 
-  const attempt = (life: number, work: (life: Life) => string): string => {
+  const attempt = (life: number, work: (life: GuestLife) => string): string => {
     try {
       return work(lives.enter(life));
     } catch (thrown) {
@@ -30,7 +30,7 @@ export function createGuest(
     typeof (value as { then?: unknown }).then === 'function';
 
   /** The outcome of a call. If it returned a promise, the host hears later how that ended. */
-  const outcomeOf = (life: Life, value: unknown, tell = codec.returned): string => {
+  const outcomeOf = (life: GuestLife, value: unknown, tell = codec.returned): string => {
     if (!isThenable(value)) return tell(value);
     const id = lives.nextId();
     void (async () => {
@@ -62,14 +62,14 @@ export function createGuest(
 
   type Callable = (...values: unknown[]) => unknown;
 
-  const exported = (life: Life, name: string): Callable => {
+  const exported = (life: GuestLife, name: string): Callable => {
     const value = modules.load(life)[name];
     if (value === undefined) throw new TypeError(`${name} isn't exported.`);
     if (typeof value !== 'function') throw new TypeError(`${name} is exported, but it is not a function or class.`);
     return value as Callable;
   };
 
-  const objectOf = (life: Life, handle: number): object => {
+  const objectOf = (life: GuestLife, handle: number): object => {
     const object = life.objects[handle];
     if (!object) throw new TypeError('This object is from before the node’s last crash.');
     return object;
@@ -81,7 +81,7 @@ export function createGuest(
     return method as Callable;
   };
 
-  const hold = (life: Life, value: unknown): string => {
+  const hold = (life: GuestLife, value: unknown): string => {
     const handle = lives.nextId();
     life.objects[handle] = value as object;
     return codec.returned(handle);

@@ -1,7 +1,7 @@
 import type { HostBridge } from '../bridge.ts';
 import type { Intrinsics } from './intrinsics.ts';
 
-export interface Timer {
+export interface GuestTimer {
   readonly callback: (...values: unknown[]) => unknown;
   readonly values: unknown[];
   /** Milliseconds between two calls; 0 for a timer that fires once. */
@@ -26,10 +26,10 @@ export interface Wait {
 type Table<Item> = Record<string | number, Item>;
 
 /** Everything that one life of a node keeps here. Once it has ended, nothing else refers to its code. */
-export interface Life {
+export interface GuestLife {
   readonly id: number;
   readonly modules: Table<{ exports: Record<string, unknown> }>;
-  readonly timers: Table<Timer>;
+  readonly timers: Table<GuestTimer>;
   /** The host's promises have negative numbers. A table would turn those into text, so they are kept without the sign. */
   readonly hostPromises: Table<Deferred>;
   readonly ownPromises: Table<Deferred>;
@@ -59,10 +59,10 @@ export interface Life {
 export function createLives(intrinsics: Intrinsics, host: HostBridge) {
   const { create, Promise: NativePromise, apply } = intrinsics;
   const table = <Item>(): Table<Item> => create(null) as Table<Item>;
-  const lives = table<Life>();
-  let current: Life | undefined;
+  const lives = table<GuestLife>();
+  let current: GuestLife | undefined;
 
-  const now = (): Life => {
+  const now = (): GuestLife => {
     if (!current) throw new intrinsics.Error('No node is running.');
     return current;
   };
@@ -91,7 +91,7 @@ export function createLives(intrinsics: Intrinsics, host: HostBridge) {
   };
 
   return {
-    begin(id: number): Life {
+    begin(id: number): GuestLife {
       return (lives[id] = {
         id,
         modules: table(),
@@ -111,7 +111,7 @@ export function createLives(intrinsics: Intrinsics, host: HostBridge) {
       delete lives[id];
     },
     /** Makes this life the current one. */
-    enter(id: number): Life {
+    enter(id: number): GuestLife {
       const life = lives[id];
       if (!life) throw new intrinsics.Error('This life of the node is over.');
       current = life;
@@ -120,7 +120,7 @@ export function createLives(intrinsics: Intrinsics, host: HostBridge) {
     },
     now,
     /** The life entered last, if any. */
-    present: (): Life | undefined => current,
+    present: (): GuestLife | undefined => current,
     nextId: (): number => ++now().lastId,
     nextTimer: (): number => ++now().lastTimer,
     promise: (id: number): Promise<unknown> => deferredAt(id).promise,

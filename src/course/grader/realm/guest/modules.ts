@@ -1,6 +1,6 @@
 import type { HostBridge } from '../bridge.ts';
 import type { Intrinsics } from './intrinsics.ts';
-import type { Life, Lives } from './lives.ts';
+import type { GuestLife, Lives } from './lives.ts';
 
 type Exports = Record<string, unknown>;
 type Wrapper = (exports: Exports, require: (specifier: unknown) => Exports, module: { exports: Exports }) => void;
@@ -26,7 +26,7 @@ export function createModules(
     throw error;
   };
 
-  const load = (life: Life, path: string): Exports => {
+  const load = (life: GuestLife, path: string): Exports => {
     const known = life.modules[path];
     if (known) return known.exports;
     const wrapper = wrappers[path];
@@ -42,7 +42,7 @@ export function createModules(
     return module.exports;
   };
 
-  const importFrom = (life: Life, from: string, specifier: string): Exports => {
+  const importFrom = (life: GuestLife, from: string, specifier: string): Exports => {
     if (given[specifier]) return given[specifier];
     const path = host.resolve(from, specifier);
     return path === '' ? refuse(specifier) : load(life, path);
@@ -53,7 +53,7 @@ export function createModules(
       wrappers[path] = wrapper as Wrapper;
     },
     /** Loads the entry, and what it imports. */
-    load: (life: Life): Exports => load(life, entry),
+    load: (life: GuestLife): Exports => load(life, entry),
     /** The error class that the entry exports under this name, or else `Error`. */
     errorClass(name: string): ErrorConstructor {
       const exported = lives.present()?.modules[entry]?.exports[name];

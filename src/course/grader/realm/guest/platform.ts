@@ -3,7 +3,7 @@ import type { createAssert } from './assert.ts';
 import type { Codec } from './codec.ts';
 import type { createEmitter } from './emitter.ts';
 import type { Intrinsics } from './intrinsics.ts';
-import type { Lives, Timer } from './lives.ts';
+import type { Lives, GuestTimer } from './lives.ts';
 import type { Abortable, createSignals } from './signals.ts';
 import type { createText } from './text.ts';
 import type { createTimers } from './timers.ts';
@@ -28,7 +28,8 @@ export function createPlatform(
   codec: () => Codec,
 ) {
   const { freeze, trunc, Error } = intrinsics;
-  const run = (callback: Timer['callback'], values: unknown[]): void => lives.run(callback, values, codec().describe);
+  const run = (callback: GuestTimer['callback'], values: unknown[]): void =>
+    lives.run(callback, values, codec().describe);
   const now = (): number => host.now();
   const timers = parts.createTimers(intrinsics, host, lives, run);
   const signals = parts.createSignals(timers, now, run);
@@ -131,7 +132,7 @@ export function createPlatform(
     },
     hrtime: freeze(Object.assign(hrtime, { bigint: nanoseconds })),
     uptime: (): number => now() / 1_000,
-    nextTick: (callback: Timer['callback'], ...values: unknown[]): void =>
+    nextTick: (callback: GuestTimer['callback'], ...values: unknown[]): void =>
       timers.queueMicrotask(() => callback(...values)),
     ...refused('on once exit kill', 'A node only ends by a crash, which runs no handler, so leave it out'),
     ...refused('memoryUsage cpuUsage', 'Count your entries or calls instead'),

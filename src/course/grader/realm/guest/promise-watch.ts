@@ -1,7 +1,7 @@
 import type { HostBridge } from '../bridge.ts';
 import type { Codec } from './codec.ts';
 import type { Intrinsics } from './intrinsics.ts';
-import type { Life, Lives, Wait } from './lives.ts';
+import type { GuestLife, Lives, Wait } from './lives.ts';
 
 /**
  * Records where the code of a traced life waits, and which rejections it swallows. JavaScript has no hook for `await`,
@@ -15,7 +15,7 @@ export function createPromiseWatch(intrinsics: Intrinsics, host: HostBridge, liv
   let isInstalled = false;
   let isInAllSettled = false;
   let lastWait = 0;
-  let latest: { readonly promise: unknown; readonly life: Life; readonly event: number } | undefined;
+  let latest: { readonly promise: unknown; readonly life: GuestLife; readonly event: number } | undefined;
 
   const observe = (promise: unknown): void => {
     const life = lives.present();
@@ -66,12 +66,12 @@ export function createPromiseWatch(intrinsics: Intrinsics, host: HostBridge, liv
   };
 
   return {
-    watch(life: Life): void {
+    watch(life: GuestLife): void {
       if (!isInstalled) install();
       life.waits = intrinsics.create(null) as Record<string, Wait>;
     },
     /** Returns the JSON of a `WireWait` for each wait: the latest event's first, and those of one event in order. */
-    list({ waits = {} }: Life): string {
+    list({ waits = {} }: GuestLife): string {
       const ids = keys(waits);
       let [earlier, current, event] = ['', '', 0];
       for (let i = 0; i < ids.length; i++) {

@@ -1,8 +1,8 @@
 import type { HostBridge } from '../bridge.ts';
 import type { Intrinsics } from './intrinsics.ts';
-import type { Lives, Timer } from './lives.ts';
+import type { Lives, GuestTimer } from './lives.ts';
 
-type Callback = Timer['callback'];
+type Callback = GuestTimer['callback'];
 
 /**
  * Creates Node's timers in virtual time.
@@ -24,7 +24,7 @@ export function createTimers(
   /** No timer keeps a node alive, so `ref` and `unref` only change what `hasRef` returns. */
   class Timeout extends TimerHandle {
     readonly #id = lives.nextTimer();
-    readonly #timer: Timer;
+    readonly #timer: GuestTimer;
     readonly #delay: number;
     #hasRef = true;
     #isClosed = false;

@@ -8,7 +8,7 @@ import {
   isLeaf,
   ROUTERS,
   SERVICES,
-  type Place,
+  type BoxInContext,
 } from '../surroundings.ts';
 import { termsIn } from '../vocabulary.ts';
 import { arrowSays, HOLDERS, isHolder, STORES, type Hint } from './hint.ts';
@@ -22,7 +22,7 @@ const AGENT_WEIGHT = 6;
  * Whether a name such as "Postgres order tracker" says which store a box is, and what it keeps. A "Postgres migrator"
  * works on the store instead, and any such code would have an arrow to it.
  */
-function isStoreWithPurpose(box: Place, kind: Meaning): boolean {
+function isStoreWithPurpose(box: BoxInContext, kind: Meaning): boolean {
   const [product] = termsIn(box.name);
   if (product?.use !== 'product' || !product.isFirst || likeliest(product.senses) !== kind) return false;
   const purpose = box.name.slice(product.words.length).trim().split(' ');

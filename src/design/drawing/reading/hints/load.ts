@@ -1,5 +1,5 @@
 /** Where load comes from, when the words of a box don't say so. */
-import { among, CLIENTS, ENTRANCES, isSource, ROUTERS, SERVICES, type Place } from '../surroundings.ts';
+import { among, CLIENTS, ENTRANCES, isSource, ROUTERS, SERVICES, type BoxInContext } from '../surroundings.ts';
 import { entering, othersSend, type Hint } from './hint.ts';
 
 const SERVER = /\b(?:service|svc|api|server|back ?end|ec 2|ecs|cloud run|docker|vm|pod|heroku|vercel)|\b(?:py|js|sh)$/;
@@ -8,7 +8,7 @@ const CALLERS =
   /\b(?:client|caller|calling|upstream|internal|other|producer|product)s?\b|(?:services|servers|hosts|pods|instances)\b/;
 
 const usesData = among(['database', 'key-value-store', 'search-index', 'cache']);
-const isWayIn = (box: Place): boolean => among(ENTRANCES)(box) || box.callers.some(among(CLIENTS));
+const isWayIn = (box: BoxInContext): boolean => among(ENTRANCES)(box) || box.callers.some(among(CLIENTS));
 
 export const LOAD: readonly Hint[] = [
   {

@@ -1,11 +1,11 @@
 /** Deploys, monitoring and configuration, and the boxes that only sound like them. */
-import { among, isSource, ROUTERS, SERVICES, type Place } from '../surroundings.ts';
+import { among, isSource, ROUTERS, SERVICES, type BoxInContext } from '../surroundings.ts';
 import { entering, isDatabase, isWorker, type Hint } from './hint.ts';
 
 const RELEASE = /\b(?:git|deploy|build|bundle|config|secret)/;
 const DASHBOARD = /\b(?:grafana|kibana)\b/;
 
-const isPlainlyOperations = ({ meaning, weight }: Place): boolean => meaning === 'operations' && weight >= 8;
+const isPlainlyOperations = ({ meaning, weight }: BoxInContext): boolean => meaning === 'operations' && weight >= 8;
 
 export const OPERATIONS: readonly Hint[] = [
   {
@@ -28,7 +28,7 @@ export const OPERATIONS: readonly Hint[] = [
     because: 'requests pass through it.',
     applies(box) {
       const calls = box.arrows.filter(({ link, other }) => link.stroke === 'solid' && !isPlainlyOperations(other));
-      const mayCall = (caller: Place): boolean => !RELEASE.test(box.words) || isWorker(caller);
+      const mayCall = (caller: BoxInContext): boolean => !RELEASE.test(box.words) || isWorker(caller);
       return (
         !isPlainlyOperations(box) &&
         calls.some(({ to, other }) => to === box.id && mayCall(other)) &&
@@ -52,7 +52,7 @@ export const OPERATIONS: readonly Hint[] = [
     because: 'the only way to some services leads through it, so requests pass it.',
     applies(box) {
       const solid = box.arrows.filter(({ link }) => link.stroke === 'solid');
-      const isBehind = (other: Place): boolean => among(SERVICES)(other) && isSource(other);
+      const isBehind = (other: BoxInContext): boolean => among(SERVICES)(other) && isSource(other);
       return (
         isPlainlyOperations(box) &&
         solid.some(

@@ -1,5 +1,5 @@
 /** Services that belong to somebody else. */
-import { isEndOfAService, isLeaf, SERVICES, type Place } from '../surroundings.ts';
+import { isEndOfAService, isLeaf, SERVICES, type BoxInContext } from '../surroundings.ts';
 import type { Hint } from './hint.ts';
 
 /** What most companies run themselves. */
@@ -13,7 +13,7 @@ const WEBHOOK =
 const REACHES_OUT =
   /crawl|scrap(?:er|y|ing)|spider|playwright|puppeteer|selenium|(?:fetcher|adapter|connector|integration|plugin)s?$/;
 
-const isNamedApi = ({ name }: Place): boolean => NAMED_API.test(name) && !OWN_BUSINESS.test(name);
+const isNamedApi = ({ name }: BoxInContext): boolean => NAMED_API.test(name) && !OWN_BUSINESS.test(name);
 
 export const OUTSIDE: readonly Hint[] = [
   {

@@ -10,7 +10,7 @@ import {
   isSource,
   ROUTERS,
   SERVICES,
-  type Place,
+  type BoxInContext,
 } from '../surroundings.ts';
 import { HOLDERS, isDatabase, isHolder, isOutside, othersSend, STORES, type Hint } from './hint.ts';
 
@@ -18,7 +18,7 @@ const DEVICE = /\b(?:device|phone|app|user|recipient|receiver|alice|bob)s?\b|^cl
 const WRAPPER = /\b(?:service|api|layer|client|access|prisma|orm|model)s?\b/;
 
 /** Providers call back too, so that says nothing about whose code a box is. */
-const isCallback = ({ link, other }: Place['arrows'][number]): boolean =>
+const isCallback = ({ link, other }: BoxInContext['arrows'][number]): boolean =>
   CALLBACK.test(`${wordsOf(link.label)} ${other.words}`);
 
 export const OWN_SERVERS: readonly Hint[] = [
@@ -47,8 +47,8 @@ export const OWN_SERVERS: readonly Hint[] = [
     applies({ id, name, arrows, callers, callees }) {
       // A device gets a push and acknowledges it.
       if (DEVICE.test(name)) return false;
-      const isInside = (box: Place): boolean => !among(ENTRANCES)(box) && !isSource(box);
-      const isServer = (box: Place): boolean =>
+      const isInside = (box: BoxInContext): boolean => !among(ENTRANCES)(box) && !isSource(box);
+      const isServer = (box: BoxInContext): boolean =>
         isInside(box) || box.meaning === 'service' || (box.meaning === 'frontend' && !isSource(box));
       return arrows[0]?.from !== id && callers.some(isServer) && callees.some(isInside);
     },

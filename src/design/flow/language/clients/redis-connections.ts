@@ -2,7 +2,7 @@
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { isInMemory } from '../../stores.ts';
 import type { Emitter } from '../emitter.ts';
-import type { Sentence } from '../outline.ts';
+import type { OutlineNode } from '../outline.ts';
 import { COMMAND_NAMES } from '../redis.ts';
 import { clientCallIn } from './redis.ts';
 
@@ -20,7 +20,7 @@ export class RedisConnections {
   }
 
   /** Call this method before the sentence is compiled. */
-  follow({ text, connection }: Sentence): void {
+  follow({ text, connection }: OutlineNode): void {
     const call = clientCallIn(text);
     const command = call?.command ?? /(?:^|= )(multi|exec)$/i.exec(text)?.[1]!.toLowerCase() ?? '';
     if (!['multi', 'exec', 'execute', ...COMMAND_NAMES].includes(command)) return;

@@ -1,7 +1,7 @@
 /** The objects in which clients collect the commands between MULTI and EXEC. */
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { parseBracketed } from '../arguments.ts';
-import { mentions, replaceUnquoted, type Sentence } from '../outline.ts';
+import { mentions, replaceUnquoted, type OutlineNode } from '../outline.ts';
 import { plainStatement } from '../service-code.ts';
 import { clientCallIn } from './redis.ts';
 
@@ -12,7 +12,7 @@ const CHAIN = /^(?:([\w, ]+?) ?= ?)?(\w+) ?\.multi\(\)( ?\..+?) ?\.exec\(\)$/;
  * The statements that a pipeline stands for, if one starts here.
  * @param rest the sentences after it, from which it takes its commands
  */
-export function takePipeline(start: Sentence, rest: Sentence[]): readonly Sentence[] | undefined {
+export function takePipeline(start: OutlineNode, rest: OutlineNode[]): readonly OutlineNode[] | undefined {
   const [, name, client = '', method = '', options = ''] =
     START.exec(start.text.replace(/^with (.+) as (\w+):$/, '$2 = $1')) ?? [];
   if (name === undefined) return chainIn(start);
@@ -38,10 +38,10 @@ export function takePipeline(start: Sentence, rest: Sentence[]): readonly Senten
   return through(kind === 'pipeline' ? name : client, rewriteAsTransaction(start, queued, end, names));
 }
 
-const through = (connection: string, sentences: readonly Sentence[]): readonly Sentence[] =>
+const through = (connection: string, sentences: readonly OutlineNode[]): readonly OutlineNode[] =>
   sentences.map((each) => ({ ...each, connection: connection.toLowerCase() }));
 
-const renamed = (sentences: readonly Sentence[], pipeline: string, client: string): Sentence[] =>
+const renamed = (sentences: readonly OutlineNode[], pipeline: string, client: string): OutlineNode[] =>
   sentences.map((each) => {
     const control = replaceUnquoted(each.text, new RegExp(`\\b${pipeline}\\.(?=multi|execute|unwatch)`), 'redis.');
     const text = replaceUnquoted(control, new RegExp(`\\b${pipeline}\\.`), `${client}.`);
@@ -50,10 +50,10 @@ const renamed = (sentences: readonly Sentence[], pipeline: string, client: strin
   });
 
 /** Splits a chain such as `redis.multi().incr(k).expire(k, 60).exec()` into its commands. */
-function chainIn(sentence: Sentence): readonly Sentence[] | undefined {
+function chainIn(sentence: OutlineNode): readonly OutlineNode[] | undefined {
   const [, names, client = '', chain] = CHAIN.exec(sentence.text) ?? [];
   if (chain === undefined) return undefined;
-  const commands: Sentence[] = [];
+  const commands: OutlineNode[] = [];
   for (let rest = chain.trim(); rest !== '';) {
     const call = parseBracketed(rest.replace(/^\.\w+/, ''));
     if (!call) return undefined;
@@ -65,11 +65,11 @@ function chainIn(sentence: Sentence): readonly Sentence[] | undefined {
 
 /** @param names what takes the replies: a variable for each, one for their list, or a pattern */
 function rewriteAsTransaction(
-  start: Sentence,
-  commands: readonly Sentence[],
-  end: Sentence,
+  start: OutlineNode,
+  commands: readonly OutlineNode[],
+  end: OutlineNode,
   names = '',
-): readonly Sentence[] {
+): readonly OutlineNode[] {
   if (names.startsWith('['))
     return [...rewriteAsTransaction(start, commands, end, 'replies'), { ...end, text: `${names} = replies` }];
   const isList = /^\w+$/.test(names);

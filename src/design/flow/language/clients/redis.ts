@@ -3,14 +3,14 @@ import { UserError } from '../../../../shared/util/user-error.ts';
 import { isInMemory } from '../../stores.ts';
 import { parseBracketed, parseEntry, parseItems } from '../arguments.ts';
 import type { Emitter } from '../emitter.ts';
-import { maskNestedText, mentions, unquoted, type Sentence } from '../outline.ts';
+import { maskNestedText, mentions, unquoted, type OutlineNode } from '../outline.ts';
 import { REDIS_CLIENT } from './names.ts';
 
 const LUA_CALL = /\bredis\.call\( ?['"](\w+)['"],? ?/gi;
 const CLIENT_CALL = new RegExp(String.raw`(?<![\w.])(?:(?:this|self)\.)?(${REDIS_CLIENT})\.(\w+)(?=\()`, 'gi');
 const QUOTED_FLAG = /^['"](nx|xx|ex|px|gt|lt|keepttl)['"]$/i;
 
-export const isLua = (script: Sentence): boolean => mentions([script], LUA_CALL);
+export const isLua = (script: OutlineNode): boolean => mentions([script], LUA_CALL);
 
 /** The first call on a Redis client, in lowercase. */
 export function clientCallIn(text: string): Record<'client' | 'command', string> | undefined {

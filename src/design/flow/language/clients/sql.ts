@@ -2,7 +2,7 @@
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { parseItems } from '../arguments.ts';
 import { ROW_COUNT, type Emitter } from '../emitter.ts';
-import { mentions, type Sentence } from '../outline.ts';
+import { mentions, type OutlineNode } from '../outline.ts';
 import { SQL_CLIENT } from './names.ts';
 
 const CALL = new RegExp(
@@ -55,7 +55,7 @@ export const isDeferredRollback = (text: string): boolean => /^defer \w+\.rollba
  * Joins a cursor's `execute` with the `fetchone` after it.
  * @param rest the sentences after it, from which it takes that one
  */
-export function takeFetch(sentence: Sentence, rest: Sentence[]): readonly Sentence[] | undefined {
+export function takeFetch(sentence: OutlineNode, rest: OutlineNode[]): readonly OutlineNode[] | undefined {
   const [, names, cursor = '', index] =
     /^\(?([\w, ]+?)\)? = (\w+)\.fetchone\(\)(\[\d\])?$/.exec(rest[0]?.text ?? '') ?? [];
   const call = names === undefined ? undefined : readDriverCall(sentence.text);
@@ -73,7 +73,7 @@ export function takeFetch(sentence: Sentence, rest: Sentence[]): readonly Senten
 }
 
 /** Gives a driver's result its number of rows. If the operation reads its fields, it's a row even with one column. */
-export function completeResult(out: Emitter, name: string, operation: readonly Sentence[]): void {
+export function completeResult(out: Emitter, name: string, operation: readonly OutlineNode[]): void {
   const { into } = out.instructions.findLast((each) => 'query' in each)!;
   out.tuples.set(
     name,

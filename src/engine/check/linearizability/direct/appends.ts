@@ -6,7 +6,13 @@
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import type { History } from '../../history.ts';
 import { findFirstIndex } from '../bisect.ts';
-import { contradiction, Timeline, type Anomaly, type Contradiction, type Decision } from './timeline.ts';
+import {
+  contradiction,
+  Timeline,
+  type LinearizabilityAnomaly,
+  type Contradiction,
+  type DirectResult,
+} from './timeline.ts';
 
 /** How the operations of an object write and read values. */
 export interface Appends<Input, Output, Value> {
@@ -37,7 +43,7 @@ interface Block {
 export function decideAppends<Input, Output, Value>(
   history: History<Input, Output>,
   object: Appends<Input, Output, Value>,
-): Decision | undefined {
+): DirectResult | undefined {
   const timeline = new Timeline(history);
   const ids = [...history.keys()].sort((one, other) => timeline.invoked(one) - timeline.invoked(other));
   const writers = groupBy(ids, (id) => object.written(history[id]!.input));
@@ -46,7 +52,7 @@ export function decideAppends<Input, Output, Value>(
   const writes = [...writers.values()].flat();
 
   /** @param guesses whether to guess where a value was written twice, or to leave out the read */
-  const decide = (guesses: boolean): Decision => {
+  const decide = (guesses: boolean): DirectResult => {
     const sightings = new Sightings((write) => object.replaces(history[write]!.input));
     for (const read of reads) {
       const { output } = history[read]!;
@@ -145,7 +151,7 @@ class Schedule {
     this.sightings = sightings;
   }
 
-  decide(writes: readonly number[]): Decision {
+  decide(writes: readonly number[]): DirectResult {
     const { timeline, sightings } = this;
     timeline.clear();
     // A write that nobody saw is a block of its own, unless it needn't have happened.
@@ -210,7 +216,11 @@ class Schedule {
   }
 
   /** A write proves something only together with a read that shows it. */
-  private proof(anomaly: Anomaly, culprit: number, others: readonly (number | undefined)[]): Contradiction {
+  private proof(
+    anomaly: LinearizabilityAnomaly,
+    culprit: number,
+    others: readonly (number | undefined)[],
+  ): Contradiction {
     const { shownBy } = this.sightings;
     const reads = others.map((id) => (id === undefined ? undefined : shownBy.get(id)));
     return contradiction(anomaly, shownBy.get(culprit) ?? culprit, [culprit, ...others, ...reads]);

@@ -5,7 +5,7 @@
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import type { History } from '../../history.ts';
 import { findFirstIndex } from '../bisect.ts';
-import { contradiction, Timeline, type Contradiction, type Decision } from './timeline.ts';
+import { contradiction, Timeline, type Contradiction, type DirectResult } from './timeline.ts';
 
 interface Span {
   readonly from: number;
@@ -35,7 +35,7 @@ interface Emptiness {
 export function decideQueue<Input, Value>(
   history: History<Input, Value | null>,
   enqueued: (input: Input) => Value | undefined,
-): Decision | undefined {
+): DirectResult | undefined {
   const timeline = new Timeline(history);
   const ids = [...history.keys()].sort((one, other) => timeline.invoked(one) - timeline.invoked(other));
   const enqueues = groupBy(ids, (id): Value | null | undefined => enqueued(history[id]!.input));
@@ -73,7 +73,7 @@ function decide(
   values: readonly { readonly enqueues: readonly number[]; readonly dequeues: readonly number[] }[],
   unknown: readonly number[],
   empty: readonly number[],
-): Decision {
+): DirectResult {
   const taken = values.flatMap(({ enqueues, dequeues }) =>
     dequeues.map((dequeue, at) => passageOf(timeline, enqueues[at]!, dequeue)),
   );
@@ -188,7 +188,7 @@ function findEmptyMoments(
 }
 
 /** Each value passes through between two times at which the queue is empty, as early as it can. */
-function linearize(timeline: Timeline, ordered: readonly Passage[], emptinesses: readonly Emptiness[]): Decision {
+function linearize(timeline: Timeline, ordered: readonly Passage[], emptinesses: readonly Emptiness[]): DirectResult {
   const periods = Array.from({ length: emptinesses.length + 1 }, (): Passage[] => []);
   for (const passage of ordered)
     periods[findFirstIndex(0, emptinesses.length, (at) => emptinesses[at]!.time > passage.leaves.from)]!.push(passage);

@@ -4,7 +4,7 @@
  */
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import type { History } from '../../history.ts';
-import { contradiction, Timeline, type Decision } from './timeline.ts';
+import { contradiction, Timeline, type DirectResult } from './timeline.ts';
 
 /**
  * Decides without a search whether the history of a growing set is linearizable.
@@ -15,7 +15,7 @@ import { contradiction, Timeline, type Decision } from './timeline.ts';
 export function decideSet<Input, Element>(
   history: History<Input, readonly Element[] | boolean | null>,
   added: (input: Input) => Element | undefined,
-): Decision | undefined {
+): DirectResult | undefined {
   const timeline = new Timeline(history);
   const ids = [...history.keys()].sort((one, other) => timeline.invoked(one) - timeline.invoked(other));
   const unseen = groupBy(ids, (id) => added(history[id]!.input));

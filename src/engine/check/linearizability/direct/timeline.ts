@@ -5,18 +5,18 @@
  */
 import { orderEvents, type History } from '../../history.ts';
 
-export type Decision = { readonly kind: 'found'; readonly order: readonly number[] } | Contradiction;
+export type DirectResult = { readonly kind: 'found'; readonly order: readonly number[] } | Contradiction;
 
 export interface Contradiction {
   readonly kind: 'contradiction';
-  readonly anomaly: Anomaly;
+  readonly anomaly: LinearizabilityAnomaly;
   /** The operation whose output shows the anomaly. */
   readonly culprit: number;
   /** The culprit and the operations that prove it wrong. */
   readonly operations: readonly number[];
 }
 
-export type Anomaly =
+export type LinearizabilityAnomaly =
   /** An output has a value that nobody put in. */
   | 'unwritten'
   /** An output has a value that was put in only later. */
@@ -39,7 +39,7 @@ export type Anomaly =
  * @param others may repeat operations, and contain undefined
  */
 export function contradiction(
-  anomaly: Anomaly,
+  anomaly: LinearizabilityAnomaly,
   culprit: number,
   others: readonly (number | undefined)[] = [],
 ): Contradiction {
@@ -113,7 +113,7 @@ export class Timeline {
    * Returns the order of the placed operations as the decision. Operations with the same point stay in the order in
    * which they were placed.
    */
-  found(): Decision {
+  found(): DirectResult {
     return {
       kind: 'found',
       order: this.placed.toSorted((one, other) => this.points[one]! - this.points[other]!),

@@ -4,13 +4,13 @@ import { listLines } from '../../../../course/grader/account/text.ts';
 import { placeOf } from '../../../../course/grader/story.ts';
 import type { Wording } from '../../../../course/grader/languages/wording.ts';
 import type { PastFailure } from '../../../../course/progress/coding-round.ts';
-import type { Failure, Place } from '../../../../shared/contract/course/failure.ts';
+import type { TestFailure, FailingLine } from '../../../../shared/contract/course/failure.ts';
 import { firstSentence } from '../../../../shared/util/text.ts';
 import type { FailedTest } from '../../testing/failing-runs.ts';
 import { MAX_PRINTED_LINES } from '../../testing/messages.ts';
 import { findUnaskedHint } from './hints.ts';
 
-export function describeFailure(failed: FailedTest, wording: Wording): Failure {
+export function describeFailure(failed: FailedTest, wording: Wording): TestFailure {
   const { result, printed } = failed;
   const { message, expected = null, actual = null, account, otherErrors } = result;
   return {
@@ -27,7 +27,7 @@ export function describeFailure(failed: FailedTest, wording: Wording): Failure {
 }
 
 /** Describes a failure that a coding round has stored for its review. */
-export function describeStoredFailure(failure: PastFailure, wording: Wording): Failure {
+export function describeStoredFailure(failure: PastFailure, wording: Wording): TestFailure {
   const { message, hint, expected, actual, story } = failure;
   return {
     ...splitMessage(message),
@@ -42,13 +42,13 @@ export function describeStoredFailure(failure: PastFailure, wording: Wording): F
 }
 
 /** Finds the line of code behind a row of the picture or of the other errors, or with null, the line of the failure itself. */
-export function findPlace(failure: Failure, row: number | null): Place | null {
+export function findPlace(failure: TestFailure, row: number | null): FailingLine | null {
   if (row === null) return failure.place;
   if (failure.otherErrors) return failure.otherErrors[row]?.place ?? null;
   return failure.picture?.stretches.flatMap(({ events }) => events).find(({ id }) => id === row)?.place ?? null;
 }
 
-function splitMessage(message: string): Pick<Failure, 'heading' | 'explanation'> {
+function splitMessage(message: string): Pick<TestFailure, 'heading' | 'explanation'> {
   const heading = firstSentence(message);
   return { heading, explanation: message.slice(heading.length).trim() };
 }

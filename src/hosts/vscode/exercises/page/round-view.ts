@@ -4,13 +4,13 @@ import { stepsOf } from '../../../../course/pack/exercises/steps.ts';
 import type { Exercise } from '../../../../course/pack/model.ts';
 import { findCostliestObstacle, type CodingRound } from '../../../../course/progress/coding-round.ts';
 import { minutesOf } from '../../../../course/progress/steps.ts';
-import type { Pace, Review } from '../../../../shared/contract/course/exercise.ts';
+import type { RoundPace, RoundReviewView } from '../../../../shared/contract/course/exercise.ts';
 import type { VsCode } from '../../host.ts';
 import { describeStoredFailure } from './failure-view.ts';
 
 const MINUTE = 60_000;
 
-export function partsOf({ l10n }: VsCode, exercise: Exercise, { parts }: CodingRound): Pace['parts'] {
+export function partsOf({ l10n }: VsCode, exercise: Exercise, { parts }: CodingRound): RoundPace['parts'] {
   const steps = stepsOf(exercise.cases);
   return steps.map(({ number, title, minutes = minutesOf(exercise) / steps.length }) => {
     const part = parts[number - 1];
@@ -21,7 +21,7 @@ export function partsOf({ l10n }: VsCode, exercise: Exercise, { parts }: CodingR
   });
 }
 
-export function reviewOf(vscode: VsCode, exercise: Exercise, round: CodingRound, wording: Wording): Review {
+export function reviewOf(vscode: VsCode, exercise: Exercise, round: CodingRound, wording: Wording): RoundReviewView {
   const { l10n } = vscode;
   const steps = stepsOf(exercise.cases);
   const threads = l10n.t("The tests run one thread at a time, so they don't check this.");
@@ -41,7 +41,12 @@ export function reviewOf(vscode: VsCode, exercise: Exercise, round: CodingRound,
   };
 }
 
-function obstacleOf({ l10n }: VsCode, { cases }: Exercise, round: CodingRound, wording: Wording): Review['obstacle'] {
+function obstacleOf(
+  { l10n }: VsCode,
+  { cases }: Exercise,
+  round: CodingRound,
+  wording: Wording,
+): RoundReviewView['obstacle'] {
   const obstacle = findCostliestObstacle(round);
   if (!obstacle) return null;
   const { id, runs, spent, failure } = obstacle;

@@ -9,7 +9,7 @@ import {
   type ExerciseStep,
 } from '../../../../course/pack/exercises/steps.ts';
 import type { ExerciseState, TestRow } from '../../../../shared/contract/course/exercise.ts';
-import type { Failure } from '../../../../shared/contract/course/failure.ts';
+import type { TestFailure } from '../../../../shared/contract/course/failure.ts';
 import { isOnDisk } from '../../../../shared/os/platform.ts';
 import { isInside, isSameFile } from '../../../../shared/os/same-file.ts';
 import { columnBeside } from '../../columns.ts';
@@ -56,7 +56,7 @@ export class WorkPage extends Page {
   private missing: string | undefined;
   /** The test that the learner has picked since that run began. */
   private pickedId: string | undefined;
-  private failure: Failure | null = null;
+  private failure: TestFailure | null = null;
   /** The failure whose evidence is marked in the code. */
   private marked: FailedTest | undefined;
   /** The turn and the test whose failure was last brought into view in the code. */

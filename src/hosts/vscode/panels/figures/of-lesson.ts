@@ -13,9 +13,9 @@ import type { ProgressService } from '../../course/progress-service.ts';
 import type { TopicRef } from '../../course/refs.ts';
 import type { VsCode } from '../../host.ts';
 import type { ClosedPanels } from '../closed-panels.ts';
-import { onwardFrom, type OnwardServices, type Scope } from '../simulation/onward.ts';
+import { onwardFrom, type OnwardServices, type OnwardScope } from '../simulation/onward.ts';
 import { simulationRecord } from '../simulation/record.ts';
-import type { Threads } from '../simulation/referee.ts';
+import type { RefereeThreads } from '../simulation/referee.ts';
 import { keptAttempt } from './attempts.ts';
 import type { FigureSource, FindFigure } from './runs.ts';
 
@@ -38,12 +38,12 @@ export async function listLessonFigures(
 
 export interface FigureServices extends OnwardServices {
   readonly progress: ProgressService;
-  readonly runService?: Threads;
+  readonly runService?: RefereeThreads;
   /** Keeps attempts at puzzles. A preview has none. */
   readonly closed?: ClosedPanels;
 }
 
-export function lessonFigures(services: FigureServices, topic: TopicRef, scope: Scope = 'topic'): FindFigure {
+export function lessonFigures(services: FigureServices, topic: TopicRef, scope: OnwardScope = 'topic'): FindFigure {
   return (target) => {
     const found = services.course.current.topic(topic);
     const scene = found && inlineScenesOf(found).get(target);
@@ -56,7 +56,7 @@ export function sceneFigure(
   services: FigureServices,
   found: FoundTopic,
   scene: DistributedSimulation,
-  scope: Scope,
+  scope: OnwardScope,
 ): FigureSource {
   const { vscode, progress, closed, runService: threads } = services;
   const topic = { packId: found.pack.packId, topicId: found.topic.topicId };

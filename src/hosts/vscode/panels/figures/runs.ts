@@ -26,7 +26,7 @@ import { playHere } from '../../scenario/open.ts';
 import { EMPTY_NOTEBOOK, isAtEnd, newlyMissed } from '../simulation/notebook.ts';
 import type { Onward } from '../simulation/onward.ts';
 import type { SimulationRecord } from '../simulation/record.ts';
-import { RefereeThread, type Threads } from '../simulation/referee.ts';
+import { RefereeThread, type RefereeThreads } from '../simulation/referee.ts';
 import type { KeptAttempt } from './attempts.ts';
 import type { ScenePlace } from './handover.ts';
 
@@ -48,7 +48,7 @@ export interface FigureSource {
   /** Records the learner's progress. It exists only for a scene of the course. */
   readonly record?: SimulationRecord;
   /** The threads for a referee. They are given only for a scene that may be a level. */
-  readonly threads?: Threads | undefined;
+  readonly threads?: RefereeThreads | undefined;
   /** The links that follow a win. They exist only for a puzzle of the course. */
   readonly onward?: Onward;
   readonly attempt?: KeptAttempt;

@@ -1,10 +1,10 @@
 /** The map of the puzzles: every level of the course, and how far the learner has come in each. */
-import { levelsOf, type Level, type PuzzleLevel } from '../../../../course/pack/levels.ts';
+import { levelsOf, type CourseLevel, type PuzzleLevel } from '../../../../course/pack/levels.ts';
 import type { Difficulty, DistributedSimulation } from '../../../../course/pack/model.ts';
 import { levelKey, resultOf } from '../../../../course/progress/levels.ts';
 import { idOf, type Progress } from '../../../../course/progress/progress.ts';
 import type { CardPicture, GalleryContract } from '../../../../shared/contract/course/gallery.ts';
-import type { State } from '../../../../shared/contract/messaging/protocol.ts';
+import type { PanelState } from '../../../../shared/contract/messaging/protocol.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { Disposables } from '../../disposables.ts';
@@ -19,8 +19,9 @@ export function puzzleMap({ vscode, course, progress, open, next }: GalleryServi
   const disposables = new Disposables();
   const changed = disposables.add(new vscode.EventEmitter<void>());
   for (const source of [course, progress]) disposables.add(source.onDidChange(() => changed.fire()));
-  const levels = async (): Promise<Level[]> => levelsOf((await course.catalog()).topics.map(({ topic }) => topic));
-  const find = async (id: string): Promise<Level> => {
+  const levels = async (): Promise<CourseLevel[]> =>
+    levelsOf((await course.catalog()).topics.map(({ topic }) => topic));
+  const find = async (id: string): Promise<CourseLevel> => {
     const level = (await levels()).find((each) => idOf(levelKey(each)) === id);
     if (!level) throw new UserError(vscode.l10n.t('The pack no longer has this scene.'));
     return level;
@@ -64,16 +65,20 @@ function withoutPicture(error: unknown): null {
 /** The first sentence of a prompt, which says what happened. */
 const openingOf = (prompt: string): string => prompt.split(/(?<=[.?!])\s/)[0]!.replaceAll(/[`*]/g, '');
 
-function buildPuzzleMap({ l10n }: VsCode, levels: readonly Level[], progress: Progress): State<GalleryContract> {
+function buildPuzzleMap(
+  { l10n }: VsCode,
+  levels: readonly CourseLevel[],
+  progress: Progress,
+): PanelState<GalleryContract> {
   const titles: Record<Difficulty, string> = {
     beginner: l10n.t('Warm-ups'),
     intermediate: l10n.t('Intermediate'),
     advanced: l10n.t('Advanced'),
     expert: l10n.t('Expert'),
   };
-  const sectionOf = ({ kind, difficulty }: Level): string =>
+  const sectionOf = ({ kind, difficulty }: CourseLevel): string =>
     kind === 'puzzle' ? titles[difficulty] : l10n.t('Public incidents');
-  const cardOf = (level: Level) => ({
+  const cardOf = (level: CourseLevel) => ({
     id: idOf(levelKey(level)),
     title: level.title,
     ...(level.kind === 'puzzle'

@@ -1,22 +1,24 @@
 /** Plays the run that a conversation awaits, on a thread. */
 import type { Interview } from '../../../../course/interview/interview.ts';
-import type { Awaited, Result } from '../../../../course/interview/talk/conversation.ts';
+import type { Awaited, RunResult } from '../../../../course/interview/talk/conversation.ts';
 import { runTest } from '../../../../course/interview/talk/result.ts';
 import { buildTest } from '../../../../course/interview/talk/test.ts';
-import { Job } from '../../designs/job.ts';
+import { ReportJob } from '../../designs/job.ts';
 import type { Disposable } from '../../disposables.ts';
 import type { InterviewServices } from './services.ts';
 
 export class Checker implements Disposable {
-  private readonly ended: (result: Result | string) => void;
-  private readonly job: Job;
+  private readonly ended: (result: RunResult | string) => void;
+  private readonly job: ReportJob;
   private playing: Awaited | undefined;
-  private result: Result | undefined;
+  private result: RunResult | undefined;
 
   /** @param ended gets the result, or why there is none */
-  constructor(runService: InterviewServices['runService'], ended: (result: Result | string) => void) {
+  constructor(runService: InterviewServices['runService'], ended: (result: RunResult | string) => void) {
     this.ended = ended;
-    this.job = new Job(runService, () => this.ended(this.result ?? this.job.complaint ?? 'The run took too long.'));
+    this.job = new ReportJob(runService, () =>
+      this.ended(this.result ?? this.job.complaint ?? 'The run took too long.'),
+    );
   }
 
   /** Starts the run that the conversation waits for, or stops one that it no longer does. */

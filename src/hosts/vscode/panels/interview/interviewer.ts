@@ -8,7 +8,7 @@ import type { Awaited } from '../../../../course/interview/talk/conversation.ts'
 import { requestsFor } from '../../../../course/interview/talk/requests.ts';
 import type { Speaking } from '../../../../course/interview/talk/view.ts';
 import type { Disposable } from '../../disposables.ts';
-import type { Prompt } from '../../language-model/tokens.ts';
+import type { ChatPrompt } from '../../language-model/tokens.ts';
 import type { InterviewServices } from './services.ts';
 
 type Services = Pick<InterviewServices, 'vscode' | 'models' | 'readGuide'>;
@@ -86,7 +86,7 @@ export class Interviewer implements Disposable {
     });
   }
 
-  private *prompts(interview: Interview, awaited: Awaited, guide: string): Generator<Prompt> {
+  private *prompts(interview: Interview, awaited: Awaited, guide: string): Generator<ChatPrompt> {
     const { LanguageModelChatMessage: Message } = this.services.vscode;
     for (const request of requestsFor(interview, awaited, guide))
       yield request.map(({ role, text }) => (role === 'user' ? Message.User(text) : Message.Assistant(text)));

@@ -6,7 +6,7 @@ import { UserError } from '../../../../shared/util/user-error.ts';
 import { buildInterviewAgenda } from '../../../../course/interview/challenges/scenario.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
 import { chooseOwnDrawing, chooseStrongDrawing } from '../../../../course/interview/report/drawings.ts';
-import type { Run } from '../../../../course/interview/talk/conversation.ts';
+import type { ConversationRun } from '../../../../course/interview/talk/conversation.ts';
 import { runTest } from '../../../../course/interview/talk/result.ts';
 import { buildTest } from '../../../../course/interview/talk/test.ts';
 import { viewForChallenges } from '../../../../design/drawing/board/view.ts';
@@ -49,7 +49,7 @@ export async function replayChallenge(
 async function replayRun(
   { vscode: { l10n }, runService }: InterviewServices,
   { writtenScenario }: Interview,
-  run: Run,
+  run: ConversationRun,
   signal: AbortSignal,
 ): Promise<SolutionPicture> {
   const { situation, variant, reading, result } = run;
@@ -64,7 +64,10 @@ async function replayRun(
 }
 
 /** A load has no playback if the design lacks something that it needs. */
-export function pictureOfRun({ title, reading, result }: Run, playback: Playback | undefined): SolutionPicture {
+export function pictureOfRun(
+  { title, reading, result }: ConversationRun,
+  playback: Playback | undefined,
+): SolutionPicture {
   if (result.report) return { kind: 'flow', title, report: result.report };
   const drawing = viewForChallenges(reading.text);
   return playback

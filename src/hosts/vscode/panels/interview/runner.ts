@@ -4,7 +4,7 @@ import type { Playback } from '../../../../shared/contract/design/live.ts';
 import { openTrial } from '../../../../course/interview/challenges/round.ts';
 import { buildInterviewAgenda } from '../../../../course/interview/challenges/scenario.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
-import { Job } from '../../designs/job.ts';
+import { ReportJob } from '../../designs/job.ts';
 import type { Disposable } from '../../disposables.ts';
 import type { InterviewServices } from './services.ts';
 
@@ -13,7 +13,7 @@ export class Runner implements Disposable {
   complaint: string | null = null;
   private readonly runService: InterviewServices['runService'];
   private readonly ended: (result: TrialResult | undefined) => void;
-  private readonly job: Job;
+  private readonly job: ReportJob;
   /** The latest run's playback. It is undefined before the first run, and null if the latest had none. */
   private latest: Playback | null | undefined;
 
@@ -21,7 +21,7 @@ export class Runner implements Disposable {
   constructor(runService: InterviewServices['runService'], ended: (result: TrialResult | undefined) => void) {
     this.runService = runService;
     this.ended = ended;
-    this.job = new Job(runService, () => {
+    this.job = new ReportJob(runService, () => {
       this.complaint = this.job.complaint;
       ended(undefined);
     });

@@ -4,7 +4,7 @@ import { recordMarkedAnswer } from '../../../../course/progress/open-answers.ts'
 import type { InterviewState } from '../../../../shared/contract/interview/interview.ts';
 import type { Level } from '../../../../shared/contract/course/questions.ts';
 import type { Asked } from '../../../../course/interview/answers.ts';
-import type { Effect, InterviewEvent } from '../../../../course/interview/events.ts';
+import type { InterviewEffect, InterviewEvent } from '../../../../course/interview/events.ts';
 import { Interview } from '../../../../course/interview/interview.ts';
 import { migrate } from '../../../../course/interview/legacy/index.ts';
 import { writtenInterview } from '../../../../course/interview/past.ts';
@@ -175,7 +175,7 @@ export class Session implements Disposable {
     inBackground(this.services.vscode, this.dispatch(event));
   }
 
-  private async carryOut(effect: Effect): Promise<void> {
+  private async carryOut(effect: InterviewEffect): Promise<void> {
     const { written, progress } = this.services;
     if (effect.kind === 'keepInterview') await this.keep();
     else if (effect.kind === 'practice') await practiceLater(this.services, effect.topics);

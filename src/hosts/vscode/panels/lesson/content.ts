@@ -22,7 +22,7 @@ import type { ScenePlace } from '../figures/handover.ts';
 import { hostFigures } from '../figures/methods.ts';
 import type { Mentioned } from './mentioned.ts';
 import { missingSimulations } from './missing-simulations.ts';
-import type { Threads } from '../simulation/referee.ts';
+import type { RefereeThreads } from '../simulation/referee.ts';
 
 export const LARGEST_LESSON = 512 * 1024;
 
@@ -31,7 +31,7 @@ export interface LessonPanelServices {
   readonly course: CourseService;
   readonly progress: ProgressService;
   readonly next: Pick<NextStep, 'title' | 'open' | 'openItem'>;
-  readonly runService: Threads;
+  readonly runService: RefereeThreads;
   readonly closed?: ClosedPanels;
   readonly mentioned: Pick<Mentioned, 'onDidChange' | 'thingsOf' | 'pointAt'>;
   /** Opens the target of a lesson's link. @param place from the figure in which it has been playing */

@@ -5,7 +5,7 @@ import { fittingScenario, titleOf } from '../../../../course/practice/interview.
 import { plannedScenario } from '../../../../course/practice/planned-mocks.ts';
 import { minutesOf } from '../../../../course/progress/steps.ts';
 import { BLANK_QUESTION } from '../../../../shared/contract/interview/any-question.ts';
-import type { Offer } from '../../../../shared/contract/interview/mock-list.ts';
+import type { MockOffer } from '../../../../shared/contract/interview/mock-list.ts';
 import { commandOf } from '../../commands.ts';
 import type { Catalog } from '../../course/catalog.ts';
 import { experienceChoices } from '../../experience/choices.ts';
@@ -16,7 +16,7 @@ import { listUnfinished } from '../interview/unfinished.ts';
 import type { InterviewSubject } from '../questions/subject.ts';
 import type { MockListServices } from './services.ts';
 
-export interface Opener extends Omit<Offer, 'id'> {
+export interface Opener extends Omit<MockOffer, 'id'> {
   readonly ref: InterviewSubject | vscode.Command;
 }
 

@@ -2,7 +2,7 @@
 import { levelsOf } from '../../../../course/pack/levels.ts';
 import { levelAfter, levelKey } from '../../../../course/progress/levels.ts';
 import { idOf, questionKey, type ItemKey } from '../../../../course/progress/progress.ts';
-import type { Params, Result } from '../../../../shared/contract/messaging/protocol.ts';
+import type { Params, MethodResult } from '../../../../shared/contract/messaging/protocol.ts';
 import type { QuestionsContract } from '../../../../shared/contract/course/questions.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import type { Question } from '../../../../course/pack/model.ts';
@@ -19,7 +19,7 @@ export async function checkFlowAttempt(
   runService: Pick<RunService, 'create'>,
   question: Question,
   { design, predicted, schedule }: Params<QuestionsContract, 'checkFlow'>,
-): Promise<Result<QuestionsContract, 'checkFlow'>> {
+): Promise<MethodResult<QuestionsContract, 'checkFlow'>> {
   if (question.kind !== 'flow') throw new UserError('This question has no flow to check.');
   if (schedule) return { play: playFlowQuestion(question, schedule) };
   const pool = await runService.create([], 1);

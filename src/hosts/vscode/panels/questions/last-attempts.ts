@@ -5,7 +5,7 @@ import { Answer, FollowUpReply, Marking, Reviewed } from '../../../../shared/con
 import type { WrittenAnswers } from '../../course/written-answers.ts';
 import type { AskedQuestion } from './question-sets.ts';
 
-const Attempt = v.object({
+const QuestionAttempt = v.object({
   at: v.number(),
   answer: Answer,
   /** What `marking` and `review` refer to. The pack may have other points by now. */
@@ -15,9 +15,9 @@ const Attempt = v.object({
   /** The learner's replies, by the text of the follow-up. */
   replies: v.record(v.string(), FollowUpReply),
 });
-export type Attempt = v.InferOutput<typeof Attempt>;
+export type QuestionAttempt = v.InferOutput<typeof QuestionAttempt>;
 
-const StoredAttempt = v.pipe(v.string(), v.parseJson(), Attempt);
+const StoredAttempt = v.pipe(v.string(), v.parseJson(), QuestionAttempt);
 
 export class LastAttempts {
   private readonly written: WrittenAnswers;
@@ -26,17 +26,17 @@ export class LastAttempts {
     this.written = written;
   }
 
-  of(asked: AskedQuestion): Attempt | undefined {
+  of(asked: AskedQuestion): QuestionAttempt | undefined {
     const stored = v.safeParse(StoredAttempt, this.written.of(keyOf(asked)));
     return stored.success ? stored.output : undefined;
   }
 
-  keep(asked: AskedQuestion, attempt: Attempt): Promise<void> {
+  keep(asked: AskedQuestion, attempt: QuestionAttempt): Promise<void> {
     return this.written.keep(keyOf(asked), JSON.stringify(attempt));
   }
 
   /** Has no effect on a question without an attempt. */
-  async amend(asked: AskedQuestion, change: (attempt: Attempt) => Partial<Attempt>): Promise<void> {
+  async amend(asked: AskedQuestion, change: (attempt: QuestionAttempt) => Partial<QuestionAttempt>): Promise<void> {
     const attempt = this.of(asked);
     if (attempt) await this.keep(asked, { ...attempt, ...change(attempt) });
   }

@@ -33,7 +33,7 @@ import {
   reviewsOf,
   recordStart,
 } from '../../../../course/progress/progress.ts';
-import { entryFor, type Entry } from '../../../../course/interview/entry.ts';
+import { entryFor, type DesignEntry } from '../../../../course/interview/entry.ts';
 import { commandId } from '../../commands.ts';
 import { buildAnswerDrawing } from '../../designs/beside-answers.ts';
 import { SavedTryouts, Tryouts } from '../../designs/tryouts.ts';
@@ -45,7 +45,7 @@ import { checkFlowAttempt, findLevelAfterFlowQuestion } from './flow-question.ts
 import { FieldEditor } from '../answer-editor/edited-field.ts';
 import { hostFigures } from '../figures/methods.ts';
 import { judge, type QuestionJudge } from './judge.ts';
-import { LastAttempts, type Attempt } from './last-attempts.ts';
+import { LastAttempts, type QuestionAttempt } from './last-attempts.ts';
 import { figureState, openInSimulator, questionFigures } from './question-figures.ts';
 import { isFinished, questionAt, SavedSet, stateIn, type AskedQuestion, type QuestionSet } from './question-sets.ts';
 import type { QuestionsPanelServices } from './services.ts';
@@ -255,7 +255,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
     }
   }
 
-  private async recall({ id, topic, question }: AskedQuestion, attempt: Attempt): Promise<void> {
+  private async recall({ id, topic, question }: AskedQuestion, attempt: QuestionAttempt): Promise<void> {
     const feedback = await judge(this.judgment, question, attempt.answer, topic.packId).catch(() => null);
     if (!feedback) return;
     const marked = dequal(attempt.rubric, feedback.rubric) ? attempt : undefined;
@@ -449,7 +449,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
   }
 
   /** The design of the answer that is shown, if it is one to a design question. */
-  private get entries(): readonly Entry[] {
+  private get entries(): readonly DesignEntry[] {
     const { given, shown } = this;
     const entry = given?.kind === 'text' && entryFor(shown.id, given.design ?? '', shown.question);
     return entry ? [entry] : [];

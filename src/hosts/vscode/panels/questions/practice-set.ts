@@ -4,7 +4,7 @@ import {
   collectMistakes,
   listPracticedTopics,
   returningQuestions,
-  type History,
+  type LearnerHistory,
 } from '../../../../course/mistakes/record.ts';
 import type { DistributedSystemsTopic } from '../../../../course/pack/model.ts';
 import {
@@ -29,7 +29,7 @@ import type { PracticeScope } from './practice-scope.ts';
 export function practiceSet(
   vscode: VsCode,
   catalog: Catalog,
-  { progress, missed, past }: History & { readonly missed: MissedPredictions },
+  { progress, missed, past }: LearnerHistory & { readonly missed: MissedPredictions },
   scope: PracticeScope | null,
   now: number,
 ) {

@@ -7,7 +7,7 @@ import type { VsCode } from '../../host.ts';
 import type { LanguageModels } from '../../language-model/language-models.ts';
 import type { RunService } from '../../scenario/run-service.ts';
 import type { AskedQuestion } from './question-sets.ts';
-import type { Found } from '../simulation/subject.ts';
+import type { SearchFinding } from '../simulation/subject.ts';
 
 /** What a panel of questions needs from the rest of the extension. */
 export interface QuestionsPanelServices {
@@ -25,6 +25,6 @@ export interface QuestionsPanelServices {
   /** Opens a simulation at the moment of the question. */
   openMoment(missed: MissedPrediction): Promise<void>;
   /** Opens a run of the learner's design. */
-  openRun(run: Found): Promise<void>;
+  openRun(run: SearchFinding): Promise<void>;
   choose(): Promise<void>;
 }

@@ -2,7 +2,7 @@
 import type * as vscode from 'vscode';
 import { decode } from '../../../../shared/util/decode.ts';
 import { messageOf } from '../../../../shared/contract/messaging/errors.ts';
-import type { Picture } from '../../../../shared/contract/simulation/space-time.ts';
+import type { SavedPicture } from '../../../../shared/contract/simulation/space-time.ts';
 import { fromBase64 } from '../../../../shared/os/bytes.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
@@ -109,7 +109,7 @@ export function nameOf(file: vscode.Uri): string {
 }
 
 /** Asks where to save a picture of a run. @param name of the file, without the extension */
-export function savePicture(vscode: VsCode, { format, data }: Picture, name: string): void {
+export function savePicture(vscode: VsCode, { format, data }: SavedPicture, name: string): void {
   const { window, l10n } = vscode;
   const bytes = format === 'png' ? fromBase64(data) : new TextEncoder().encode(data);
   const saved = saveAs(vscode, bytes, `${name}.${format}`, { [l10n.t('Pictures')]: [format] });

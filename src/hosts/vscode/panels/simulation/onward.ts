@@ -26,12 +26,12 @@ export interface Onward {
 }
 
 /** A reader of a lesson has more of it ahead, so there the way on stays within the topic. */
-export type Scope = 'course' | 'topic';
+export type OnwardScope = 'course' | 'topic';
 
 /** A link onward. Each leads to an item of the course, except for the link to the map. */
 type Way = OnwardLink & { readonly item?: ItemKey };
 
-export function onwardFrom(services: OnwardServices, puzzle: ItemRef, scope: Scope): Onward {
+export function onwardFrom(services: OnwardServices, puzzle: ItemRef, scope: OnwardScope): Onward {
   return {
     links: () => waysFrom(services, puzzle, scope).map(({ to, label }) => ({ to, label })),
     async follow(to) {
@@ -67,7 +67,7 @@ export function withPlan(
   };
 }
 
-function waysFrom({ vscode: { l10n }, course, progress }: OnwardServices, puzzle: ItemRef, scope: Scope): Way[] {
+function waysFrom({ vscode: { l10n }, course, progress }: OnwardServices, puzzle: ItemRef, scope: OnwardScope): Way[] {
   const topic = course.current.topic(puzzle)?.topic;
   if (!topic) return [];
   const { current } = progress;

@@ -28,7 +28,7 @@ import { folderOf } from './live-code.ts';
 import { simulationRecord, type SimulationRecord } from './record.ts';
 import type { SimulationPanelServices as Services } from './services.ts';
 import type { SimulatorRecord } from './simulator.ts';
-import type { Found, FreePlay, PlayedScenario, SavedPanel, SharedRun, SimulationSubject } from './subject.ts';
+import type { SearchFinding, FreePlay, PlayedScenario, SavedPanel, SharedRun, SimulationSubject } from './subject.ts';
 
 /** The content of a panel: a session with its title and companions. */
 export interface Opened {
@@ -240,7 +240,7 @@ async function openRun({ vscode, runService }: Services, run: string, saved: Sav
   return { setting: { simulationId: run, title, scene: null }, session };
 }
 
-async function openFound({ vscode, runService }: Services, found: Found, saved: Saved): Promise<Opened> {
+async function openFound({ vscode, runService }: Services, found: SearchFinding, saved: Saved): Promise<Opened> {
   const { headline, details, title = vscode.l10n.t('Found: {0}', headline.replace(/\.$/, '')) } = found;
   const session = await runService.restore(saved ? saved.session : found.session);
   const intro = { title: headline, text: details.join(' ') };

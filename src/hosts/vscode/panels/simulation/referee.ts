@@ -4,20 +4,20 @@ import type { Ruling } from '../../../../shared/contract/simulation/playground.t
 import type { WorkerPool } from '../../../../simulation/workers/worker-pool.ts';
 import type { RunService } from '../../scenario/run-service.ts';
 
-export type Threads = Pick<RunService, 'create'>;
+export type RefereeThreads = Pick<RunService, 'create'>;
 
 export class RefereeThread {
-  private readonly threads: Threads;
+  private readonly threads: RefereeThreads;
   private readonly scene: Scene;
   private pool: Promise<WorkerPool> | undefined;
 
-  constructor(threads: Threads, scene: Scene) {
+  constructor(threads: RefereeThreads, scene: Scene) {
     this.threads = threads;
     this.scene = scene;
   }
 
   /** Creates a scene's referee. Returns undefined for a scene that is no level. */
-  static of(threads: Threads | undefined, scene: Scene | undefined): RefereeThread | undefined {
+  static of(threads: RefereeThreads | undefined, scene: Scene | undefined): RefereeThread | undefined {
     return threads && scene?.puzzle?.level && new RefereeThread(threads, scene);
   }
 

@@ -12,13 +12,13 @@ import { CarriedRun, SavedGroup } from './beside.ts';
 /**
  * A run that a search found, with the search's report. Some violations that a search can find aren't visible in a run.
  */
-const Found = v.object({
+const SearchFinding = v.object({
   headline: v.string(),
   details: v.array(v.string()),
   session: SavedSession,
   /** Omitted for a run that a search found. */ title: v.optional(v.string()),
 });
-export type Found = v.InferOutput<typeof Found>;
+export type SearchFinding = v.InferOutput<typeof SearchFinding>;
 
 /** A run of a scenario, with the scenario's texts for the reader. */
 const PlayedScenario = v.object({ title: v.string(), scene: SceneView, session: SavedSession });
@@ -62,7 +62,7 @@ export type SimulationSubject =
   | FreePlay
   | { readonly run: string }
   | { readonly scenarioFile: string }
-  | { readonly found: Found }
+  | { readonly found: SearchFinding }
   | { readonly scenario: PlayedScenario }
   | { readonly shared: SharedRun }
   | { readonly carried: CarriedRun }
@@ -74,7 +74,7 @@ export const SimulationSubject = v.union([
   FreePlay,
   v.object({ run: v.string() }),
   v.object({ scenarioFile: v.string() }),
-  v.object({ found: Found }),
+  v.object({ found: SearchFinding }),
   v.object({ scenario: PlayedScenario }),
   v.object({ shared: SharedRun }),
   v.object({ carried: CarriedRun }),

@@ -1,7 +1,7 @@
 /** A finished topic: what the learner can now explain, what they did and left out, and what comes next. */
 import { readText } from '../../../../course/pack/files/files.ts';
 import { renderSection } from '../../../../course/pack/markdown/markdown.ts';
-import { tasksOn, type Standing } from '../../../../course/plan/standing.ts';
+import { tasksOn, type TopicStanding } from '../../../../course/plan/standing.ts';
 import { isDone, isTopicTask } from '../../../../course/plan/task.ts';
 import type { SummaryContract } from '../../../../shared/contract/course/summary.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
@@ -66,7 +66,7 @@ export async function summaryContent(services: SummaryServices, ref: TopicRef): 
 }
 
 /** Says what mastery still takes. Returns undefined for a mastered topic. */
-function describeNeed({ vscode: { l10n } }: SummaryServices, { state, missed }: Standing): string | undefined {
+function describeNeed({ vscode: { l10n } }: SummaryServices, { state, missed }: TopicStanding): string | undefined {
   if (missed > 0) return l10n.t('To master it, get what you missed right on a later day. Your review brings it back.');
   return state === 'mastered' ? undefined : l10n.t('To master it, finish the steps that are still open.');
 }

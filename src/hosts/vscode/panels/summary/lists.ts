@@ -13,7 +13,7 @@ import { commandOf } from '../../commands.ts';
 import { commandTo } from '../../course/item-commands.ts';
 import { kindInWords } from '../../course/path-words.ts';
 import type { ProgressService } from '../../course/progress-service.ts';
-import type { Line } from '../../home/actions.ts';
+import type { HomeLine } from '../../home/actions.ts';
 import type { VsCode } from '../../host.ts';
 
 type Learner = Pick<ProgressService, 'current' | 'missed'>;
@@ -25,10 +25,10 @@ export function summaryLists(
   vscode: VsCode,
   topic: DistributedSystemsTopic,
   learner: Learner,
-): { title: string; lines: Line[] }[] {
+): { title: string; lines: HomeLine[] }[] {
   const { l10n } = vscode;
   const { current } = learner;
-  const lineOf = (step: TopicStep): Line => ({
+  const lineOf = (step: TopicStep): HomeLine => ({
     label: step.title,
     detail: kindInWords(vscode, step),
     command: commandTo(vscode, topic, step.items[0]),
@@ -50,7 +50,7 @@ export function summaryLists(
 }
 
 /** A question leads to itself, and a prediction to practice, which replays its moment. */
-function missedLines(vscode: VsCode, topic: DistributedSystemsTopic, { current, missed }: Learner): Line[] {
+function missedLines(vscode: VsCode, topic: DistributedSystemsTopic, { current, missed }: Learner): HomeLine[] {
   const { packId, topicId } = topic;
   const asked = missed.among([topic]).flatMap(({ questions }) => questions);
   return missedQuestions(current, topic, asked).map((question) => {

@@ -21,7 +21,7 @@ export const About = v.object({
 });
 export type About = v.InferOutput<typeof About>;
 
-const Box = v.object({
+const ArchitectureBox = v.object({
   node: v.number(),
   name: v.string(),
   icon: NodeIcon,
@@ -40,11 +40,11 @@ const Box = v.object({
   /** The broken links that its zone's trouble doesn't explain, in words. */
   trouble: v.exactOptional(v.string()),
 });
-export type Box = v.InferOutput<typeof Box>;
+export type ArchitectureBox = v.InferOutput<typeof ArchitectureBox>;
 
 const Tier = v.object({
   title: v.string(),
-  boxes: v.array(Box),
+  boxes: v.array(ArchitectureBox),
   /** What each of its boxes' items is. A box leaves an item that it lacks empty. */
   legend: v.exactOptional(v.array(Remark)),
 });

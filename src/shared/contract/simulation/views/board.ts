@@ -51,7 +51,7 @@ const Shelf = v.object({
 export type Shelf = v.InferOutput<typeof Shelf>;
 
 /** A metric over time, as on an operator's dashboard. */
-const Graph = v.object({
+const MetricGraph = v.object({
   kind: v.literal('graph'),
   ...span,
   unit: SeriesUnit,
@@ -62,10 +62,10 @@ const Graph = v.object({
   /** The times of the changes that the board's legend lists as A, B and so on. */
   marks: v.array(v.number()),
 });
-export type Graph = v.InferOutput<typeof Graph>;
+export type MetricGraph = v.InferOutput<typeof MetricGraph>;
 
 /** What a card holds below its title. A kind that only one subject needs is defined in `subjects/`. */
-const Content = v.variant('kind', [
+const CardBody = v.variant('kind', [
   v.object({
     kind: v.literal('shelves'),
     shelves: v.array(Shelf),
@@ -73,7 +73,7 @@ const Content = v.variant('kind', [
     titleAt: v.exactOptional(v.picklist(['bottom', 'left'])),
   }),
   v.object({ kind: v.literal('grid'), grid: Grid }),
-  Graph,
+  MetricGraph,
   Latencies,
   Members,
   Misses,
@@ -81,7 +81,7 @@ const Content = v.variant('kind', [
   RumorTree,
   Suspicion,
 ]);
-export type Content = v.InferOutput<typeof Content>;
+export type CardBody = v.InferOutput<typeof CardBody>;
 
 export const Card = v.object({
   id: v.string(),
@@ -109,7 +109,7 @@ export const Card = v.object({
   value: v.exactOptional(Remark),
   lines: v.array(Remark),
   timer,
-  content: v.exactOptional(Content),
+  content: v.exactOptional(CardBody),
 });
 export type Card = v.InferOutput<typeof Card>;
 

@@ -31,7 +31,7 @@ const ClusterServer = v.object({
 });
 export type ClusterServer = v.InferOutput<typeof ClusterServer>;
 
-const Hop = v.object({
+const ClusterHop = v.object({
   sender: column,
   receiver: column,
   ...span,
@@ -41,11 +41,11 @@ const Hop = v.object({
   /** Whether a fault holds it up. */
   isDelayed: v.exactOptional(v.boolean()),
 });
-export type Hop = v.InferOutput<typeof Hop>;
+export type ClusterHop = v.InferOutput<typeof ClusterHop>;
 
 /** Equal messages from one server, or to one server. That server is the hub. */
-const Wire = v.object({ label: v.string(), hub: column, hops: v.array(Hop) });
-export type Wire = v.InferOutput<typeof Wire>;
+const MessageFan = v.object({ label: v.string(), hub: column, hops: v.array(ClusterHop) });
+export type MessageFan = v.InferOutput<typeof MessageFan>;
 
 /** A client's request or an election, in the column of the server that handles it. */
 const RequestRow = v.object({
@@ -87,7 +87,7 @@ export const ClusterView = v.object({
   dividers,
   /** A heading for each side of the partition, from left to right. Empty without one. */
   sides: v.array(v.string()),
-  wires: v.pipe(v.array(Wire), v.maxLength(MAX_WIRES)),
+  wires: v.pipe(v.array(MessageFan), v.maxLength(MAX_WIRES)),
   /** Quorums to compare: that of a write, and that of a later read. */
   quorums: v.exactOptional(v.pipe(v.array(Quorum), v.maxLength(2))),
   /** The rows of the history, oldest first. */

@@ -31,7 +31,7 @@ const Cell = v.object({
 export type Cell = v.InferOutput<typeof Cell>;
 
 /** The answers that a node has collected, of `total` possible ones. It can go on once `needs` of them are yes. */
-const Tally = v.object({
+const VoteTally = v.object({
   yes: index,
   no: index,
   /** Set if each slot belongs to one voter: its answer, or null before it has arrived. */
@@ -42,7 +42,7 @@ const Tally = v.object({
   isWithheld: v.exactOptional(v.boolean()),
   text: v.string(),
 });
-export type Tally = v.InferOutput<typeof Tally>;
+export type VoteTally = v.InferOutput<typeof VoteTally>;
 
 const NetworkNode = v.object({
   node: index,
@@ -59,7 +59,7 @@ const NetworkNode = v.object({
   timer: v.exactOptional(v.object({ from: v.number(), until: v.number() })),
   /** Whether its caption is the time that its timer has left, which then counts down with the clock. */
   isRacing: v.exactOptional(v.boolean()),
-  tally: v.exactOptional(Tally),
+  tally: v.exactOptional(VoteTally),
   /** What it stores. A label may be empty. A field without a cell says "none", or its `blank`. */
   fields: v.exactOptional(
     v.array(v.object({ label: v.string(), cell: v.nullable(Cell), blank: v.exactOptional(v.string()) })),
@@ -112,8 +112,11 @@ const NetworkTable = v.object({
 export type NetworkTable = v.InferOutput<typeof NetworkTable>;
 
 /** How a cell relates to the one above it. */
-const Link = v.object({ sign: v.picklist(['equal', 'unequal', 'unknown', 'down', 'up', 'lost']), ...Remark.entries });
-export type Link = v.InferOutput<typeof Link>;
+const CellLink = v.object({
+  sign: v.picklist(['equal', 'unequal', 'unknown', 'down', 'up', 'lost']),
+  ...Remark.entries,
+});
+export type CellLink = v.InferOutput<typeof CellLink>;
 
 /** A row of a close-up, such as a log. */
 const Strip = v.object({
@@ -121,7 +124,7 @@ const Strip = v.object({
   /** Set if its cells are events, which then stand on a line of time. */
   isTimeline: v.exactOptional(v.boolean()),
   /** One link for each column. */
-  links: v.exactOptional(v.array(v.nullable(Link))),
+  links: v.exactOptional(v.array(v.nullable(CellLink))),
 });
 export type Strip = v.InferOutput<typeof Strip>;
 
@@ -191,8 +194,12 @@ const Majority = v.object({ nodes: v.array(index), total: index, needs: index, t
 export type Majority = v.InferOutput<typeof Majority>;
 
 /** The decisive messages of the latest operation, such as a write or an election. They stay until the next one. */
-export const Story = v.object({ title: v.string(), steps: v.array(StoryStep), majority: v.exactOptional(Majority) });
-export type Story = v.InferOutput<typeof Story>;
+export const NetworkStory = v.object({
+  title: v.string(),
+  steps: v.array(StoryStep),
+  majority: v.exactOptional(Majority),
+});
+export type NetworkStory = v.InferOutput<typeof NetworkStory>;
 
 export const NetworkView = v.object({
   kind: v.literal('network'),
@@ -210,7 +217,7 @@ export const NetworkView = v.object({
   /** Who can't go on without whom. */
   waits: v.exactOptional(v.array(v.object(direction))),
   flights: v.array(Flight),
-  story: v.exactOptional(Story),
+  story: v.exactOptional(NetworkStory),
   cuts: v.array(v.object(direction)),
   /** Links with something to say, such as a changed latency or their traffic. */
   links: v.array(v.object({ ...direction, label: v.string(), isFaulty: v.boolean() })),

@@ -31,7 +31,7 @@ const SequenceArrow = v.object({
 export type SequenceArrow = v.InferOutput<typeof SequenceArrow>;
 
 /** A change of state, written on a lifeline. */
-const Mark = v.object({
+const LifelineMark = v.object({
   ...Remark.entries,
   lane: position,
   /** A logical timestamp. Where there is room, it stands on the lifeline, and the text beside it. */
@@ -39,7 +39,7 @@ const Mark = v.object({
   /** An earlier event with no causal path to this one, by its lane and timestamp. */
   concurrentWith: v.exactOptional(v.object({ lane: position, stamp: position })),
 });
-export type Mark = v.InferOutput<typeof Mark>;
+export type LifelineMark = v.InferOutput<typeof LifelineMark>;
 
 const SequenceRow = v.object({
   /** The row's id, which never decreases from one row to the next. */
@@ -48,7 +48,7 @@ const SequenceRow = v.object({
   label: v.nullable(Remark),
   arrows: v.array(SequenceArrow),
   /** The changes of state in this row, at most one for each lane. */
-  marks: v.array(Mark),
+  marks: v.array(LifelineMark),
   /** A line across all lanes, under the rest. With the tone `bad`, this row did the damage. */
   remark: v.nullable(Remark),
   /** The id of the first row that repeats, if this row stands for repetitions. */

@@ -7,7 +7,7 @@ import { Remark } from './tone.ts';
 const amount = v.pipe(v.number(), v.minValue(0));
 
 /** The state of a request, or of a place for one. Each has its own color and its own shape. */
-const Mark = v.picklist([
+const RequestMark = v.picklist([
   'active',
   'retry',
   'waiting',
@@ -20,17 +20,17 @@ const Mark = v.picklist([
   'reserved',
   'absent',
 ]);
-export type Mark = v.InferOutput<typeof Mark>;
+export type RequestMark = v.InferOutput<typeof RequestMark>;
 
 /** Things with the same mark: a number of them in a pool, or a rate on a wire. The label includes the amount, or is empty. */
-const Group = v.object({ mark: Mark, amount, label: v.string() });
+const Group = v.object({ mark: RequestMark, amount, label: v.string() });
 export type Group = v.InferOutput<typeof Group>;
 
 const Breaker = v.object({
   state: v.picklist(['closed', 'open', 'half-open']),
   status: Remark,
   /** The results on which its next decision rests. */
-  results: v.array(Mark),
+  results: v.array(RequestMark),
   note: v.string(),
 });
 export type Breaker = v.InferOutput<typeof Breaker>;
@@ -51,7 +51,7 @@ export type Wire = v.InferOutput<typeof Wire>;
 const Pool = v.object({
   kind: v.picklist(['queue', 'slots']),
   title: v.string(),
-  cells: v.array(Mark),
+  cells: v.array(RequestMark),
   groups: v.array(Group),
   /** How many a cell stands for, in words. */
   scale: v.exactOptional(v.string()),
@@ -82,15 +82,15 @@ const Branches = v.object({
   /** The label of the line at a load of 1. */
   limit: v.string(),
   /** What happens to the load above the limit. */
-  excess: Mark,
+  excess: RequestMark,
   /** The requests that make a load of 1. With it, a bar has a cell for each request, and room for a long queue. */
   slots: v.exactOptional(amount),
   branches: v.array(Branch),
 });
 export type Branches = v.InferOutput<typeof Branches>;
 
-const Part = v.variant('kind', [Pool, Meter, Branches]);
-export type Part = v.InferOutput<typeof Part>;
+const StationPartView = v.variant('kind', [Pool, Meter, Branches]);
+export type StationPartView = v.InferOutput<typeof StationPartView>;
 
 const Station = v.object({
   name: v.string(),
@@ -101,12 +101,12 @@ const Station = v.object({
   note: v.exactOptional(v.string()),
   /** The wire from the station before it. */
   wire: v.exactOptional(Wire),
-  parts: v.array(Part),
+  parts: v.array(StationPartView),
 });
 export type Station = v.InferOutput<typeof Station>;
 
 /** A layer of the chart, which has a value for each of the chart's times. */
-const Layer = v.object({ name: v.string(), mark: Mark, values: v.array(amount) });
+const Layer = v.object({ name: v.string(), mark: RequestMark, values: v.array(amount) });
 export type Layer = v.InferOutput<typeof Layer>;
 
 /** Layers are stacked, the first at the bottom. A value holds from its time to the next, and the last until `end`. */

@@ -12,8 +12,8 @@ const position = v.number();
 const Lane = v.object({ name: v.string(), node: v.exactOptional(v.number()), status: v.exactOptional(LogLabel) });
 export type Lane = v.InferOutput<typeof Lane>;
 
-const Reading = v.object({ at: position, readAt: position });
-export type Reading = v.InferOutput<typeof Reading>;
+const WindowReading = v.object({ at: position, readAt: position });
+export type WindowReading = v.InferOutput<typeof WindowReading>;
 
 const Window = v.object({
   /** When the window starts. */
@@ -23,7 +23,7 @@ const Window = v.object({
   /** The number of those events, in words. */
   size: v.string(),
   /** What counts in it, from the bottom of its bar. An `active` part is still in the job. */
-  parts: v.array(v.object({ tone: Tone, readings: v.array(Reading) })),
+  parts: v.array(v.object({ tone: Tone, readings: v.array(WindowReading) })),
   /** The window's labels. Its result comes first, if it has one. */
   labels: v.array(LogLabel),
 });
@@ -40,7 +40,7 @@ export const WindowsView = v.object({
   windows: v.array(Window),
   /** The count that the bars' scale must reach. */
   peak: v.number(),
-  dropped: v.array(Reading),
+  dropped: v.array(WindowReading),
   outages: v.array(v.object({ from: position, until: position, text: v.string() })),
   watermark: v.exactOptional(v.object({ at: position, text: v.string() })),
   legend: v.string(),

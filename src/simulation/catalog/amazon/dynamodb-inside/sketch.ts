@@ -1,6 +1,6 @@
 /** DynamoDB as a teacher would draw it: a lane for each zone down to its replica, and a timeline of who leads. */
 import type {
-  Box,
+  ArchitectureBox,
   Service,
   Sketch,
   SupportingPart,
@@ -164,7 +164,10 @@ function repairParts(view: Service): SupportingPart[] {
   return [{ ...supportingPart([...SPARES, AUTOADMIN]), without: { gauges } }];
 }
 
-function replicaCard(moment: Moment, { node, status, isLeader, wasLeader, remark: role, items = [] }: Box): Card {
+function replicaCard(
+  moment: Moment,
+  { node, status, isLeader, wasLeader, remark: role, items = [] }: ArchitectureBox,
+): Card {
   const records = items.map(({ text, tone }, column) => ({ text, tone, column }));
   const content = onShelves(shelfOf(SHOWN_RECORDS, { name: 'Log', records }));
   if (status !== 'up') return nodeCard(moment, node, { lines: wasLeader ? [remark('was leader')] : [], content });
@@ -184,7 +187,7 @@ function waitOf({ simulator: { nodes, now } }: Moment, node: NodeId): Pick<Card,
   return { timer: { from: until - LEASE_WAIT, until } };
 }
 
-function spareCard(moment: Moment, { node, isLeader, remark: role, items }: Box): Card {
+function spareCard(moment: Moment, { node, isLeader, remark: role, items }: ArchitectureBox): Card {
   return chipOf(moment, node, {
     lines: [isLeader ? { ...role!, text: `★ ${role!.text}` } : role!],
     ...(items && { tone: 'active' }),

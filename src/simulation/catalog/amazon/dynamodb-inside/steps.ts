@@ -1,12 +1,15 @@
 /** The numbered steps of a request to DynamoDB. Each attempt is a request of its own. */
 import type { Attempt, InsideMessage, InsideNote } from './model/messages.ts';
 import type { Value } from '../../consensus/multi-paxos/model/messages.ts';
-import type { Mark, RequestLook } from '../../kit/views/architecture-requests.ts';
+import type { RequestEvent, RequestLook } from '../../kit/views/architecture-requests.ts';
 import { serviceEvent } from '../../kit/views/architecture.ts';
 import { ANSWERS, FAILURES, findMissedWrite, sayCall, sayRefusal } from './phrases.ts';
 
-const markAttempt = ({ client, serial }: Attempt, mark: Mark): Mark => ({ request: `${client}.${serial}`, ...mark });
-const markRecord = (record: Value, mark: Mark): Mark =>
+const markAttempt = ({ client, serial }: Attempt, mark: RequestEvent): RequestEvent => ({
+  request: `${client}.${serial}`,
+  ...mark,
+});
+const markRecord = (record: Value, mark: RequestEvent): RequestEvent =>
   record.kind === 'command' ? markAttempt(record.request, mark) : {};
 
 export const STEPS: RequestLook<InsideMessage, InsideNote> = {

@@ -16,7 +16,13 @@ import type { PicturedMoment } from '../../kit/definition.ts';
 import { arrow, boardView, boldArrow, filledGrid, idOf, inGrid, nodeCard, spanning } from '../../kit/views/board.ts';
 import { remark } from '../../kit/views/network.ts';
 import { OFFERED_ITEMS } from './offers.ts';
-import { findRoutedRequest, findRouterClient, requestsAt, type Progress, type Request } from './requests.ts';
+import {
+  findRoutedRequest,
+  findRouterClient,
+  requestsAt,
+  type RequestProgress,
+  type TransactionRequest,
+} from './requests.ts';
 import { formatAnswer, isLeader } from './view.ts';
 import { TRANSACTION_WORDS } from './words.ts';
 
@@ -29,7 +35,7 @@ type Layout = Required<Pick<BoardView, 'cards' | 'grid' | 'narrowGrid' | 'arrows
 /** A place in the coordinator, with the request that it shows. */
 interface Lane {
   readonly id: string;
-  readonly request?: Request;
+  readonly request?: TransactionRequest;
 }
 
 const LANES_PER_SIDE = 2;
@@ -37,7 +43,7 @@ const SHOWN_ITEMS = 2;
 /** The row of both grids that has the lanes. */
 const LANE_ROW = 3;
 
-const ARROWS: Readonly<Record<Progress, Remark>> = {
+const ARROWS: Readonly<Record<RequestProgress, Remark>> = {
   asked: remark(''),
   prepared: remark('✓ prepared', 'active'),
   committed: remark('✓ committed', 'good'),
@@ -49,7 +55,7 @@ const ARROWS: Readonly<Record<Progress, Remark>> = {
   InternalServerError: remark('✗ error', 'bad'),
 };
 
-const isRefusal = (progress: Progress): boolean => ARROWS[progress].tone === 'bad';
+const isRefusal = (progress: RequestProgress): boolean => ARROWS[progress].tone === 'bad';
 
 export function drawItemsBoard(moment: Moment): BoardView {
   const { nodes } = moment.simulator;
@@ -90,7 +96,11 @@ export function drawItemsBoard(moment: Moment): BoardView {
 }
 
 /** Whether a partition has an item, a request or a fault. A cut only counts if it's on a smaller side, which is named. */
-function isInvolved({ simulator, trace, step }: Moment, leader: Part, requests: readonly Request[]): boolean {
+function isInvolved(
+  { simulator, trace, step }: Moment,
+  leader: Part,
+  requests: readonly TransactionRequest[],
+): boolean {
   const cuts = simulator.network.cuts().filter(({ from }) => from === leader.id);
   return (
     keysOn(leader).length > 0 ||
@@ -127,7 +137,7 @@ function withRouter(moment: Moment, layout: Layout): Layout {
 }
 
 /** The applications take turns on the left and the right. */
-function lanesOf(side: number, requests: readonly Request[]): Lane[] {
+function lanesOf(side: number, requests: readonly TransactionRequest[]): Lane[] {
   const own = requests.filter(({ client }) => client % 2 === side).slice(-LANES_PER_SIDE);
   return own.length > 0 ? own.map((request) => ({ id: `task${request.task}`, request })) : [{ id: `side${side}` }];
 }
@@ -225,7 +235,11 @@ function laneCard(moment: Moment, coordinator: Part, { id, request }: Lane, isSl
   return { ...lane, title, tone, lines: [remark(`${moment.nameOf(client)}: ${text}`)] };
 }
 
-function stateOf({ task, leaders, commits, result }: Request, { life }: Part, isTransaction: boolean): Remark {
+function stateOf(
+  { task, leaders, commits, result }: TransactionRequest,
+  { life }: Part,
+  isTransaction: boolean,
+): Remark {
   if (result === 'None') return remark(isTransaction ? '✓ committed' : '✓ done', 'good');
   if (result) return remark(isTransaction ? '✗ canceled' : '✗ failed', 'bad');
   if (commits !== undefined) return commits ? remark('✓ committing', 'good') : remark('✗ canceling', 'bad');

@@ -7,16 +7,16 @@ import type { TracedMoment } from '../../kit/definition.ts';
 import { scanner } from '../../kit/scan.ts';
 
 /** What a leader has done with a request, or why it has refused it. */
-export type Progress = 'asked' | 'prepared' | 'committed' | 'canceled' | 'carried out' | Exclude<Reason, 'None'>;
+export type RequestProgress = 'asked' | 'prepared' | 'committed' | 'canceled' | 'carried out' | Exclude<Reason, 'None'>;
 
-export interface Request {
+export interface TransactionRequest {
   /** The router or the coordinator. Each numbers its own tasks. */
   readonly frontEnd: NodeId;
   readonly task: number;
   readonly client: NodeId;
   readonly serial: number;
   readonly call: Call;
-  readonly leaders: Map<NodeId, Progress>;
+  readonly leaders: Map<NodeId, RequestProgress>;
   /** For each leader that has refused it because an item was held, the transaction that held the item then. */
   readonly holders: Map<NodeId, number>;
   /** A write transaction's decision. */
@@ -26,7 +26,7 @@ export interface Request {
 }
 
 interface State {
-  requests: Request[];
+  requests: TransactionRequest[];
   /** The transaction that has prepared each item last. */
   readonly preparedBy: Map<string, number>;
   /** The message that has arrived last, and the first item that its receiver found held. */
@@ -36,7 +36,7 @@ interface State {
   /** A duplicated request is two tasks with one number, and a response doesn't say which of them it ends. */
   latestTask?: number;
   /** The request that a front end has just received, until its first message to a leader gives its task. */
-  received?: Pick<Request, 'frontEnd' | 'client' | 'serial' | 'call'> | undefined;
+  received?: Pick<TransactionRequest, 'frontEnd' | 'client' | 'serial' | 'call'> | undefined;
 }
 
 const KEPT_PER_CLIENT = 2;
@@ -45,7 +45,7 @@ const KEPT_PER_CLIENT = 2;
  * The applications' latest requests, oldest first. A request that has been answered stays until its application's next
  * one.
  */
-export function requestsAt(moment: TracedMoment<TransactionMessage>): readonly Request[] {
+export function requestsAt(moment: TracedMoment<TransactionMessage>): readonly TransactionRequest[] {
   return scan(moment).requests;
 }
 
@@ -55,7 +55,7 @@ export function findRouterClient(moment: TracedMoment<TransactionMessage>): Node
 }
 
 /** The latest request that the router has passed on. */
-export function findRoutedRequest(moment: TracedMoment<TransactionMessage>): Request | undefined {
+export function findRoutedRequest(moment: TracedMoment<TransactionMessage>): TransactionRequest | undefined {
   const { requests, routedTask } = scan(moment);
   return requests.find(({ task, call }) => task === routedTask && call.mode !== 'transaction');
 }

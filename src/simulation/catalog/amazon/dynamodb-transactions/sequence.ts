@@ -4,7 +4,7 @@ import { itemsOn, pendingOn } from './model/item-leader.ts';
 import type { TransactionMessage, TransactionNote } from './model/messages.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { NameOf, PicturedMoment } from '../../kit/definition.ts';
-import { buildSequenceView, type Wording } from '../../kit/views/sequence.ts';
+import { buildSequenceView, type CaptionOrText } from '../../kit/views/sequence.ts';
 import { findRouterClient } from './requests.ts';
 import { isLeader } from './view.ts';
 import { TRANSACTION_WORDS } from './words.ts';
@@ -28,7 +28,7 @@ export function drawItemsSequence(moment: PicturedMoment<TransactionMessage>): S
   });
 }
 
-function itemsAt({ disk }: Node<TransactionMessage>, { word }: NameOf): Wording {
+function itemsAt({ disk }: Node<TransactionMessage>, { word }: NameOf): CaptionOrText {
   const committed = Object.entries(itemsOn(disk)).map(([key, { value }]) => `${word(key)} = ${value}`);
   const pending = Object.entries(pendingOn(disk)).map(([key, { put }]) => `pending: ${word(key)} = ${put.value}`);
   const text = [...committed, ...pending].join(', ') || 'no items';

@@ -1,6 +1,6 @@
 /** What a click on an application of a table offers. */
 import type { Offers } from '../../../../shared/contract/simulation/offers.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { dialOf } from '../../kit/offers.ts';
@@ -8,7 +8,7 @@ import { dialOf } from '../../kit/offers.ts';
 export function offersOfDynamo(
   { id }: Node<unknown>,
   { values }: PicturedMoment<unknown>,
-  told: readonly Command[],
+  told: readonly NodeCommand[],
 ): Offers {
   const load = { title: 'Load', verb: 'load', steps: [500, 1000, 2000, 3000, 4000, 6000], unit: 'req/s' };
   return {

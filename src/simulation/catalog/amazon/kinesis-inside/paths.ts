@@ -9,7 +9,7 @@ import type { Envelope, EventId, TraceView } from '../../../../engine/sim/trace.
 import type { TracedMoment } from '../../kit/definition.ts';
 import type { Noted } from '../../kit/notes.ts';
 import { arrow, boldArrow, idOf } from '../../kit/views/board.ts';
-import { hopsOf, toneOfAttempt, type Hop } from '../../kit/views/sketch.ts';
+import { hopsOf, toneOfAttempt, type RequestHop } from '../../kit/views/sketch.ts';
 
 export function drawPutPath(
   { trace }: TracedMoment<StreamMessage>,
@@ -37,7 +37,7 @@ export function drawPutPath(
   const isDuplicate = (attempt: number): boolean =>
     record !== SPLIT && commitOf.has(attempt) && commitOf.get(attempt)!.sequence !== commits[0]!.sequence;
 
-  const arrowsOf = (hop: Hop): BoardArrow[] => {
+  const arrowsOf = (hop: RequestHop): BoardArrow[] => {
     const { sender, receiver, attempt, isLost } = hop;
     const [from, to] = [idOf(sender), idOf(receiver)];
     if (sender === PRODUCER) {
@@ -83,13 +83,13 @@ function findAcknowledger(trace: TraceView, commit: EventId): NodeId | undefined
   return envelope?.message.type === 'replicated' ? envelope.from : undefined;
 }
 
-const isToStorage = ({ sender, receiver }: Hop): boolean =>
+const isToStorage = ({ sender, receiver }: RequestHop): boolean =>
   FRONT_ENDS.includes(sender) && STORAGE_NODES.includes(receiver);
 
 /** A new leader can commit an attempt that the producer has given up, so each commit goes to the latest one still open. */
 function matchCommitsToAttempts<Commit>(
   { steps }: TracedRequest,
-  hops: readonly Hop[],
+  hops: readonly RequestHop[],
   commits: readonly Commit[],
 ): Map<number, Commit> {
   const arrived = hops.filter((hop) => isToStorage(hop) && !hop.isLost);

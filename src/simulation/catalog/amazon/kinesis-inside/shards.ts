@@ -11,7 +11,7 @@ import type { DurableStore } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { notesUntil } from '../../kit/notes.ts';
 import { shelfOf } from '../../kit/views/board.ts';
-import { inOrder, logLabel, type Box } from '../../kit/views/log.ts';
+import { inOrder, logLabel, type UnplacedRecord } from '../../kit/views/log.ts';
 import { remark } from '../../kit/views/network.ts';
 import { streamSettings } from './parameters.ts';
 
@@ -47,13 +47,13 @@ export function shelveCopy(disk: DurableStore, stream: Stream): Shelf[] {
 }
 
 /** A replica learns of a commit after the leader, so a record also counts as committed if the stream has it. */
-function listCopy(disk: DurableStore, { records, shards }: Stream): Box[] {
+function listCopy(disk: DurableStore, { records, shards }: Stream): UnplacedRecord[] {
   const log = new SlotLog(disk);
   log.recover();
   const stored: number[] = [];
   let isSplit = false;
   let isSettled = true;
-  return log.from(1).flatMap(({ slot, value, chosen }, index): Box | [] => {
+  return log.from(1).flatMap(({ slot, value, chosen }, index): UnplacedRecord | [] => {
     const put = putIn(value);
     isSettled &&= slot === index + 1;
     if (!put) return [];

@@ -2,7 +2,7 @@
 import { CHILDREN, FRONT_ENDS, KEY_NAMES, PARENT, PRODUCER } from './model/fleet.ts';
 import { SPLIT, type Ignored, type StreamMessage, type StreamNote } from './model/messages.ts';
 import { formatDuration } from '../../kit/format.ts';
-import type { Mark, Place, RequestLook, Way } from '../../kit/views/architecture-requests.ts';
+import type { RequestEvent, RequestAtNode, RequestLook, RequestOnLink } from '../../kit/views/architecture-requests.ts';
 import { serviceEvent } from '../../kit/views/architecture.ts';
 import { streamSettings } from './parameters.ts';
 
@@ -34,7 +34,7 @@ export const STREAM_STEPS: RequestLook<StreamMessage, StreamNote> = {
   },
 };
 
-function stepOfMessage(message: StreamMessage, { from, to, nameOf, values }: Way): Mark {
+function stepOfMessage(message: StreamMessage, { from, to, nameOf, values }: RequestOnLink): RequestEvent {
   const [sender, receiver] = [nameOf(from), nameOf(to)];
   switch (message.type) {
     case 'put':
@@ -72,7 +72,7 @@ function stepOfMessage(message: StreamMessage, { from, to, nameOf, values }: Way
   }
 }
 
-function stepOfNote(note: Extract<StreamNote, { record: number }>, { node, nameOf }: Place): Mark {
+function stepOfNote(note: Extract<StreamNote, { record: number }>, { node, nameOf }: RequestAtNode): RequestEvent {
   const [name, record, isSplit] = [nameOf(node), recordName(note.record), note.record === SPLIT];
   switch (note.note) {
     case 'submitted':

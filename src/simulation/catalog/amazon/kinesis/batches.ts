@@ -9,7 +9,7 @@ import type { PicturedMoment } from '../../kit/definition.ts';
 import { deliveriesUntil } from '../../kit/deliveries.ts';
 
 export type KinesisMoment = PicturedMoment<KinesisMessage>;
-export type Batch = Shard['segments'][number];
+export type ShardBatch = Shard['segments'][number];
 
 /** The second in which a batch was written. The first batch is written after one second. */
 export const secondOf = ({ at }: { readonly at: Micros }): number => Math.floor(at / SECOND);
@@ -29,12 +29,12 @@ export function shardsOf(moment: KinesisMoment): readonly Shard[] {
 /**
  * Whether a batch is before a position. A read may end inside a batch, which counts for the read that has its middle.
  */
-export const isBefore = ({ after, until }: Batch, position: number): boolean => (after + until) / 2 < position;
+export const isBefore = ({ after, until }: ShardBatch, position: number): boolean => (after + until) / 2 < position;
 
 export interface BatchRead extends Pick<Reading, 'application'> {
   readonly worker: NodeId;
   readonly shard: Shard;
-  readonly batch: Batch;
+  readonly batch: ShardBatch;
   /** Whether the application had processed the batch before. */
   readonly isRepeat: boolean;
 }
@@ -59,7 +59,7 @@ export function listBatchReads(moment: KinesisMoment, shards: readonly Shard[]):
 export const COLUMNS = 16;
 
 /** Columns for numbers from 1 to the last. If they don't fit, a gap keeps both a focus and the end in sight. */
-export class Timeline {
+export class NumberColumns {
   /** The number of each column; null is the gap. */
   readonly numbers: readonly (number | null)[];
 

@@ -16,7 +16,7 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import { SECOND } from '../../../../engine/sim/time.ts';
 import { whole } from '../../kit/format.ts';
 import { arrow, boardView, boldArrow, filledGrid, idOf, nodeCard, onShelves, shelfOf } from '../../kit/views/board.ts';
-import { inOrder, logLabel, type Box } from '../../kit/views/log.ts';
+import { inOrder, logLabel, type UnplacedRecord } from '../../kit/views/log.ts';
 import { remark } from '../../kit/views/network.ts';
 import { findNode, isBefore, secondOf, shardsOf, type KinesisMoment } from './batches.ts';
 import { countBySecond } from './log-writes.ts';
@@ -135,7 +135,7 @@ function layOutGrid(
 }
 
 function keyCard({ id, name, hash, hue }: SampleKey, isSent: boolean): Card {
-  const box: Box = {
+  const box: UnplacedRecord = {
     ...logLabel(`Key ${name}`, 'plain', `hash ${percent(hash / KEYS)}`),
     hue,
     ...(!isSent && { state: 'open' }),
@@ -173,7 +173,7 @@ function listRecords({ shard, keys, processed }: Lane, places: number): Shelf {
   const boxes = shard.segments.slice(-places).flatMap((batch) =>
     keys
       .filter(({ hash }) => batch.flows.some((flow) => includes(flow, hash)))
-      .map(({ name, hue }): Box => ({
+      .map(({ name, hue }): UnplacedRecord => ({
         ...logLabel(`${name} ${secondOf(batch)}`),
         hue,
         ...(!isBefore(batch, processed) && { state: 'open' }),

@@ -3,14 +3,14 @@ import type { LogArrow, LogLabel, LogRow, LogView } from '../../../../shared/con
 import { Results } from './model/results.ts';
 import type { Shard } from './model/shard.ts';
 import { Worker } from './model/worker.ts';
-import { bracket, faultOf, logLabel, logView, nodeRow, type Box } from '../../kit/views/log.ts';
+import { bracket, faultOf, logLabel, logView, nodeRow, type UnplacedRecord } from '../../kit/views/log.ts';
 import {
   COLUMNS,
   findNode,
   listBatchReads,
   secondOf,
   shardsOf,
-  Timeline,
+  NumberColumns,
   type KinesisMoment,
   type BatchRead,
 } from './batches.ts';
@@ -32,7 +32,7 @@ export function drawOrder(moment: KinesisMoment): LogView {
     (shard) => latest && shard.successors?.children.includes(latest.id) && !isRead(shard, reads),
   );
   const lastBeforeSplit = shards.findLast(({ successors }) => successors)?.segments.at(-1);
-  const timeline = new Timeline(
+  const timeline = new NumberColumns(
     secondOf({ at: moment.simulator.now }),
     lastBeforeSplit && secondOf(lastBeforeSplit) - 2,
   );
@@ -67,13 +67,13 @@ function isRead({ segments }: Shard, reads: readonly BatchRead[]): boolean {
   return segments.every((segment) => reads.some(({ batch }) => batch === segment));
 }
 
-function boxOf({ shard, batch }: Pick<BatchRead, 'shard' | 'batch'>): Box {
+function boxOf({ shard, batch }: Pick<BatchRead, 'shard' | 'batch'>): UnplacedRecord {
   return { ...logLabel(String(secondOf(batch))), hue: shard.id };
 }
 
-function shardRow(moment: KinesisMoment, shard: Shard, reads: readonly BatchRead[], timeline: Timeline): LogRow {
+function shardRow(moment: KinesisMoment, shard: Shard, reads: readonly BatchRead[], timeline: NumberColumns): LogRow {
   const done = new Set(reads.map(({ batch }) => batch));
-  const boxes = shard.segments.map((batch): [number, Box] => [
+  const boxes = shard.segments.map((batch): [number, UnplacedRecord] => [
     secondOf(batch),
     { ...boxOf({ shard, batch }), ...(!done.has(batch) && { state: 'open' }) },
   ]);
@@ -109,8 +109,8 @@ function resultsRow(moment: KinesisMoment, history: readonly Processed[], hasGap
   const { life } = findNode(moment, 'results');
   const isOrdered = firstLate < 0 && !(life instanceof Results && life.stored.outOfOrder >= 1);
   const untilNow = hasGap ? logLabel('skipped ahead', 'warning') : logLabel('✓ in order', 'good', 'so far');
-  const keyTimeline = new Timeline(history.length, firstLate < 0 ? undefined : firstLate + 1);
-  const boxes = history.map((each, index): [number, Box] => [
+  const keyTimeline = new NumberColumns(history.length, firstLate < 0 ? undefined : firstLate + 1);
+  const boxes = history.map((each, index): [number, UnplacedRecord] => [
     index + 1,
     { ...boxOf(each), tone: each.isLate ? 'bad' : 'plain' },
   ]);

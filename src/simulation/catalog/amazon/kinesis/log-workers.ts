@@ -13,7 +13,7 @@ import {
   listBatchReads,
   secondOf,
   shardsOf,
-  Timeline,
+  NumberColumns,
   type KinesisMoment,
   type BatchRead,
 } from './batches.ts';
@@ -26,7 +26,7 @@ interface Followed {
   readonly shard: Shard;
   readonly leases: readonly Lease[];
   readonly reads: readonly BatchRead[];
-  readonly timeline: Timeline;
+  readonly timeline: NumberColumns;
 }
 
 /** Follows the oldest shard that isn't finished. */
@@ -42,7 +42,7 @@ export function drawWorkers(moment: KinesisMoment): LogView {
   const last = secondAt(shard, Infinity);
   const repeat = reads.find(({ isRepeat }) => isRepeat);
   const checkpoints = leases.map(({ position }) => secondAt(shard, position));
-  const timeline = new Timeline(last, repeat ? secondOf(repeat.batch) : Math.min(last, ...checkpoints));
+  const timeline = new NumberColumns(last, repeat ? secondOf(repeat.batch) : Math.min(last, ...checkpoints));
   const source = nodeRow(moment, findNode(moment, 'stream'), {
     name: `Shard ${shard.id}`,
     isSource: true,

@@ -7,13 +7,13 @@ import { Stream } from './model/stream.ts';
 import { itemsOf } from '../../../../engine/sim/past.ts';
 import { whole } from '../../kit/format.ts';
 import { logLabel, logView, nodeRow } from '../../kit/views/log.ts';
-import { COLUMNS, findNode, secondOf, shardsOf, Timeline, type KinesisMoment } from './batches.ts';
+import { COLUMNS, findNode, secondOf, shardsOf, NumberColumns, type KinesisMoment } from './batches.ts';
 import { isCurrent, measurePuts, type Puts } from './puts.ts';
 
 const MAX_SHARDS = 8;
 
 export function drawWrites(moment: KinesisMoment): LogView {
-  const timeline = new Timeline(secondOf({ at: moment.simulator.now }));
+  const timeline = new NumberColumns(secondOf({ at: moment.simulator.now }));
   const open = shardsOf(moment).filter(({ closedAt }) => closedAt === null);
   const hottest = open.toSorted((one, other) => other.heat - one.heat).slice(0, MAX_SHARDS);
   const rows = open.filter((shard) => hottest.includes(shard)).map((shard) => shardRow(moment, shard, timeline));
@@ -36,7 +36,7 @@ function producerOf(moment: KinesisMoment): LogClient[] {
   return [{ name: moment.nameOf(id), node: id, requests: [logLabel(`${whole(rate)} records/s`, 'active', keys)] }];
 }
 
-function shardRow(moment: KinesisMoment, shard: Shard, timeline: Timeline): LogRow {
+function shardRow(moment: KinesisMoment, shard: Shard, timeline: NumberColumns): LogRow {
   const boxes = [...countBySecond(shard)].map(([second, records]) => {
     const fill = Math.min(1, Math.round(records) / WRITES.records);
     return [second, { ...logLabel('', fill === 1 ? 'warning' : 'active'), fill }] as const;
@@ -66,7 +66,7 @@ function loadOf(moment: KinesisMoment, shard: Shard): LogLabel {
   return shard.heat >= 1 ? logLabel(`${rate}, full`, 'warning') : logLabel(rate);
 }
 
-function failureRows(moment: KinesisMoment, timeline: Timeline): LogRow[] {
+function failureRows(moment: KinesisMoment, timeline: NumberColumns): LogRow[] {
   const stream = findNode(moment, 'stream').life;
   const producer = findNode(moment, 'producer').life;
   const seconds = stream instanceof Stream ? itemsOf(stream.state.past, COLUMNS) : [];

@@ -1,6 +1,6 @@
 /** What a click on the producer, the stream or its front end offers. */
 import type { Offers } from '../../../../shared/contract/simulation/offers.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { dialOf, findLatestArgument } from '../../kit/offers.ts';
@@ -9,7 +9,7 @@ import { kinesisParameters } from './parameters.ts';
 export function offersOfKinesis(
   { id, name }: Node<unknown>,
   { values }: PicturedMoment<unknown>,
-  told: readonly Command[],
+  told: readonly NodeCommand[],
 ): Offers {
   if (name === 'stream') return { requests: [{ label: 'Split every shard', command: 'split all' }] };
   if (name === 'front-end')

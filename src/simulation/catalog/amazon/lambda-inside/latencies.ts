@@ -8,7 +8,7 @@ import { MILLISECOND, type Micros } from '../../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { whole } from '../../kit/format.ts';
 import { remark } from '../../kit/views/network.ts';
-import { hasStage, measureOrder, scanOrders, type Order, type Stage } from './orders.ts';
+import { hasStage, measureOrder, scanOrders, type Order, type OrderStage } from './orders.ts';
 import { invokeSettings } from './parameters.ts';
 
 type Bar = Latencies['bars'][number];
@@ -22,7 +22,7 @@ const OVERHEAD = 170 * MILLISECOND;
 /** A running total would look final, and a cold start then faster than a warm one. */
 const UNKNOWN = '? ms';
 
-const STAGES: Readonly<Record<Stage['kind'], Remark>> = {
+const STAGES: Readonly<Record<OrderStage['kind'], Remark>> = {
   failed: remark('failed', 'bad'),
   routing: remark('routing'),
   starting: remark('new microVM', 'warning'),

@@ -7,7 +7,7 @@ import { EVENT_CODES, type Envelope, type EventId } from '../../../../engine/sim
 import { scanner } from '../../kit/scan.ts';
 import { StepRecord } from '../../kit/step-record.ts';
 
-export interface Stage {
+export interface OrderStage {
   /** `failed` stands for all attempts before the latest. */
   readonly kind: 'failed' | 'routing' | 'starting' | 'running' | 'replying';
   readonly from: Micros;
@@ -18,7 +18,7 @@ export interface Order {
   readonly number: number;
   /** The order's latest attempt. */
   readonly call: Call;
-  readonly stages: Stage[];
+  readonly stages: OrderStage[];
   charges: number;
   /** The latest timeout of this attempt: who waited in vain, and for whom. */
   timeout?: { readonly node: NodeId; readonly peer: NodeId };
@@ -57,7 +57,7 @@ function recordSend(orders: Orders, message: InvokeMessage, node: NodeId, from: 
   const { call } = message;
   const number = orderOf(call);
   const earlier = orders.get(number);
-  const failed: Stage[] = earlier ? [{ kind: 'failed', from: earlier.stages[0]!.from }] : [];
+  const failed: OrderStage[] = earlier ? [{ kind: 'failed', from: earlier.stages[0]!.from }] : [];
   const charges = earlier?.charges ?? 0;
   orders.set(number, {
     number,
@@ -75,12 +75,12 @@ function recordNote(orders: Orders, note: InvokeNote, node: NodeId, at: Micros, 
 }
 
 /** Lambda may go on with an attempt that the shop has given up, which adds nothing to the order's latency. */
-function enter(orders: Orders, call: Call, stage: Stage): void {
+function enter(orders: Orders, call: Call, stage: OrderStage): void {
   const order = orders.get(orderOf(call))!;
   if (order.call === call && !order.end) order.stages.push(stage);
 }
 
-export const hasStage = ({ stages }: Order, kind: Stage['kind']): boolean =>
+export const hasStage = ({ stages }: Order, kind: OrderStage['kind']): boolean =>
   stages.some((stage) => stage.kind === kind);
 
 /** How long an order has taken so far. */

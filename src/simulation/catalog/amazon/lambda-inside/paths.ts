@@ -5,7 +5,7 @@ import { ASSIGNERS, CALLER, FRONT_ENDS, ORIGIN, PAYMENTS, PLACEMENT, WORKERS } f
 import type { InvokeNote } from './model/messages.ts';
 import type { Noted } from '../../kit/notes.ts';
 import { arrow, boldArrow, idOf } from '../../kit/views/board.ts';
-import { cellAt, hopsOf, toneOfAttempt, type Hop } from '../../kit/views/sketch.ts';
+import { cellAt, hopsOf, toneOfAttempt, type RequestHop } from '../../kit/views/sketch.ts';
 
 export const CHARGE_CELLS = ['charge0', 'charge1', 'charge2'];
 
@@ -20,7 +20,7 @@ export function drawOrderPath(
   const own = notes.slice(first).filter(({ note }) => 'order' in note && note.order === order);
   const hops = hopsOf(request);
   const isThrottled = own.some(({ note }) => note.note === 'answered' && note.outcome === 'throttled');
-  const arrowOf = (hop: Hop): BoardArrow | [] => {
+  const arrowOf = (hop: RequestHop): BoardArrow | [] => {
     const { sender, receiver, attempt, isLost } = hop;
     const [from, to] = [idOf(sender), idOf(receiver)];
     const forward = (text: string): BoardArrow => boldArrow(from, to, toneOfAttempt(attempt), text, isLost);
@@ -40,7 +40,7 @@ export function drawOrderPath(
     if (receiver !== PAYMENTS) return [];
     return isLost ? boldArrow(from, to, 'bad', '✗ charge lost', true) : chargeOf(hop);
   };
-  const chargeOf = (hop: Hop): BoardArrow => {
+  const chargeOf = (hop: RequestHop): BoardArrow => {
     const from = idOf(hop.sender);
     // A long request has lost its first steps, so charges are matched from the last one.
     const arrived = hops.filter(({ receiver, isLost }) => receiver === PAYMENTS && !isLost);

@@ -18,7 +18,7 @@ import type { Micros } from '../../../../engine/sim/time.ts';
 import type { Narration, PicturedMoment } from '../../kit/definition.ts';
 import { toNarration } from '../../kit/situation.ts';
 import { countFaulty, describeFaults } from '../../kit/zoned-faults.ts';
-import { hasStage, scanOrders, type Order, type Stage } from './orders.ts';
+import { hasStage, scanOrders, type Order, type OrderStage } from './orders.ts';
 import { invokeSettings } from './parameters.ts';
 import { ENDINGS, explainResult } from './results.ts';
 import { INVOKE_WORDS } from './words.ts';
@@ -63,7 +63,7 @@ function describeStage(order: Order, { nameOf, trace, step }: Moment): Narration
     const payment = trace.at(order.payment);
     return { ...INVOKE_WORDS.narrate(payment, nameOf)!, time: payment.time };
   }
-  const startOf = (kind: Stage['kind']): Micros => order.stages.find((stage) => stage.kind === kind)?.from ?? from;
+  const startOf = (kind: OrderStage['kind']): Micros => order.stages.find((stage) => stage.kind === kind)?.from ?? from;
   if (isCold)
     return toEvent(
       startOf('starting'),

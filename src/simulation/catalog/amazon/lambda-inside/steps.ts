@@ -3,7 +3,7 @@ import type { Remark } from '../../../../shared/contract/simulation/views/tone.t
 import { CHUNKS, PLACEMENT } from './model/fleet.ts';
 import { orderOf, type InvokeMessage, type InvokeNote, type Outcome } from './model/messages.ts';
 import { formatDuration } from '../../kit/format.ts';
-import type { Mark, Place, RequestLook, Way } from '../../kit/views/architecture-requests.ts';
+import type { RequestEvent, RequestAtNode, RequestLook, RequestOnLink } from '../../kit/views/architecture-requests.ts';
 import { serviceEvent } from '../../kit/views/architecture.ts';
 import { invokeSettings } from './parameters.ts';
 
@@ -28,7 +28,7 @@ export const INVOKE_STEPS: RequestLook<InvokeMessage, InvokeNote> = {
 };
 
 /** A step is listed as soon as its message leaves, and that may get lost. So it says only what the sender does. */
-function stepOfMessage(message: InvokeMessage, { from, to, nameOf, values }: Way): Mark {
+function stepOfMessage(message: InvokeMessage, { from, to, nameOf, values }: RequestOnLink): RequestEvent {
   const [sender, receiver] = [nameOf(from), nameOf(to)];
   switch (message.type) {
     case 'invoke':
@@ -77,7 +77,10 @@ function stepOfMessage(message: InvokeMessage, { from, to, nameOf, values }: Way
   }
 }
 
-function stepOfNote(note: Exclude<InvokeNote, { note: 'took-over' }>, { node, nameOf, values }: Place): Mark {
+function stepOfNote(
+  note: Exclude<InvokeNote, { note: 'took-over' }>,
+  { node, nameOf, values }: RequestAtNode,
+): RequestEvent {
   switch (note.note) {
     case 'invoked':
       return { begins: `Order ${note.order}` };

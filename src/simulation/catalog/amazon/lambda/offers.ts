@@ -1,6 +1,6 @@
 /** What a click on a function's callers or on Lambda offers. */
 import type { Offers } from '../../../../shared/contract/simulation/offers.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { dialOf } from '../../kit/offers.ts';
@@ -8,7 +8,7 @@ import { dialOf } from '../../kit/offers.ts';
 export function offersOfLambda(
   { id, kind, name }: Node<unknown>,
   { values, nameOf }: PicturedMoment<unknown>,
-  told: readonly Command[],
+  told: readonly NodeCommand[],
 ): Offers {
   if (name === 'shared-queues')
     return {

@@ -7,7 +7,7 @@ import type { LambdaMessage } from './model/messages.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { deliveriesUntil } from '../../kit/deliveries.ts';
 import { whole } from '../../kit/format.ts';
-import { bracket, inOrder, logLabel, logView, type Box } from '../../kit/views/log.ts';
+import { bracket, inOrder, logLabel, logView, type UnplacedRecord } from '../../kit/views/log.ts';
 
 const total = (groups: readonly { readonly count: number }[]): number =>
   groups.reduce((sum, { count }) => sum + count, 0);
@@ -47,7 +47,7 @@ export function drawQueueMessages(moment: PicturedMoment<LambdaMessage>): LogVie
 }
 
 /** At most one batch is drawn. */
-function rowOf(name: string, count: number, bad: number, healthy: Box): LogRow {
+function rowOf(name: string, count: number, bad: number, healthy: UnplacedRecord): LogRow {
   const length = Math.min(MESSAGES_PER_BATCH, Math.round(count));
   const boxes = Array.from({ length }, (_, index) => (index < bad ? logLabel('bad', 'bad') : healthy));
   return { name, records: inOrder(boxes), markers: [], result: logLabel(whole(count)) };

@@ -6,7 +6,7 @@ import { NameService } from './model/name-service.ts';
 import { PARTS } from './model/system.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { notesUntil } from '../../kit/notes.ts';
-import { buildSequenceView, type Wording } from '../../kit/views/sequence.ts';
+import { buildSequenceView, type CaptionOrText } from '../../kit/views/sequence.ts';
 
 type Moment = PicturedMoment<OutageMessage>;
 
@@ -22,7 +22,8 @@ export function drawEnactors(moment: Moment): SequenceView {
   const [own, latest] = [latestStart(STALLING), latestStart(OTHER)];
   const other = latest && latest.event > (own?.event ?? 0) ? latest : undefined;
   const isDrawn = (plan: number, node: number): boolean => plan === (node === STALLING ? own : other)?.plan;
-  const since = (event: number, wording: Wording): Wording => (event >= (own?.event ?? 0) ? wording : undefined);
+  const since = (event: number, wording: CaptionOrText): CaptionOrText =>
+    event >= (own?.event ?? 0) ? wording : undefined;
   return buildSequenceView<OutageMessage, OutageNote>(moment, {
     lanes: [STALLING, PARTS.names, OTHER],
     messages(message, { node }) {

@@ -13,12 +13,12 @@ import { findMissedPut } from './steps.ts';
 
 type Moment = PicturedMoment<InsideMessage>;
 
-export interface Shown {
+export interface ShownObject {
   readonly key: string;
   readonly current: Entry | null;
 }
 
-export function findShownObject(moment: Moment): Shown {
+export function findShownObject(moment: Moment): ShownObject {
   const latest = notesUntil<InsideNote>(moment).findLast(({ note }) => note.note === 'called')?.note;
   const key = latest?.note === 'called' ? latest.key : '';
   const current = INDEX.map((node) => entriesOn(moment.simulator.nodes[node]!.disk)[key] ?? null).reduce(newerOf);
@@ -26,7 +26,7 @@ export function findShownObject(moment: Moment): Shown {
 }
 
 /** Whether the latest request is a GET whose result a concurrent PUT has replaced. Such a result isn't stale. */
-export function isOvertaken({ current }: Shown, moment: Moment): boolean {
+export function isOvertaken({ current }: ShownObject, moment: Moment): boolean {
   const notes = notesUntil<InsideNote>(moment);
   const call = notes.findLast(({ note }) => note.note === 'called');
   const answer = notes.findLast(

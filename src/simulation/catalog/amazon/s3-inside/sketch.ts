@@ -27,7 +27,7 @@ import { insideParameters } from './parameters.ts';
 import { narrowGrid, wideGrid } from './grids.ts';
 import { listSupportingParts } from './supporting.ts';
 import { drawRequest } from './paths.ts';
-import { cachedBy, findShownObject, findStaleVersion, isOvertaken, type Shown } from './shown.ts';
+import { cachedBy, findShownObject, findStaleVersion, isOvertaken, type ShownObject } from './shown.ts';
 import { findContent, findContentOfWrite } from './steps.ts';
 import { findHolders, listUploads } from './uploads.ts';
 import { isSubsystem, summaryOf } from './view.ts';
@@ -89,7 +89,7 @@ export function drawS3Sketch(moment: Moment, view: Service): Sketch {
   );
 }
 
-function frontEndCard(moment: Moment, node: NodeId, shown: Shown): Card {
+function frontEndCard(moment: Moment, node: NodeId, shown: ShownObject): Card {
   const notes = notesUntil<InsideNote>(moment);
   const entry = cachedBy(moment, node, shown.key);
   const replaced = findStaleVersion(moment, node);
@@ -150,7 +150,7 @@ function journalCards(moment: Moment): Card[] {
   return [...journal, chipOf(moment, CONFIGURATION, { title: 'Chain config' })];
 }
 
-function witnessCards(moment: Moment, shown: Shown): Card[] {
+function witnessCards(moment: Moment, shown: ShownObject): Card[] {
   const versions = WITNESSES.map((node) => {
     const { life } = moment.simulator.nodes[node]!;
     return life instanceof QuorumWitness ? (life.state.versions[shown.key] ?? 0) : 0;
@@ -180,7 +180,7 @@ function witnessCards(moment: Moment, shown: Shown): Card[] {
 }
 
 /** Each disk shows its shard of each upload, in the order and the colors of the legend. Old ones need no number. */
-function diskCards(moment: Moment, view: Service, { key, current }: Shown): Card[] {
+function diskCards(moment: Moment, view: Service, { key, current }: ShownObject): Card[] {
   const uploads = listUploads(key, current, moment);
   const inZone = (zone: number): NodeId[] => DISKS.filter((node) => zoneOf(node) === zone);
   const up = current ? findHolders(current, moment).filter(({ status }) => status === 'up').length : 0;

@@ -4,7 +4,7 @@ import { CODE, FRONT_ENDS, WRITE_SHARDS } from './model/layout.ts';
 import type { InsideMessage, InsideNote } from './model/messages.ts';
 import type { Entry } from '../s3/model/messages.ts';
 import type { Noted } from '../../kit/notes.ts';
-import type { Mark, Place, RequestLook } from '../../kit/views/architecture-requests.ts';
+import type { RequestEvent, RequestAtNode, RequestLook } from '../../kit/views/architecture-requests.ts';
 import { serviceEvent } from '../../kit/views/architecture.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 
@@ -13,7 +13,11 @@ export const GAVE_UP = 'gave up';
 /** A task's name begins with its application and the number of the request. */
 export const requestOf = (task: string): string => task.split('.', 2).join('.');
 
-const step = (task: string, text: string, more: Mark = {}): Mark => ({ request: requestOf(task), text, ...more });
+const step = (task: string, text: string, more: RequestEvent = {}): RequestEvent => ({
+  request: requestOf(task),
+  text,
+  ...more,
+});
 
 export function sayShortage({ isWrite, answered }: Extract<InsideNote, { note: 'too-few-shards' }>): string {
   return isWrite
@@ -62,7 +66,7 @@ export function findContentOfWrite(version: number, notes: readonly Written[]): 
 type Written = Pick<Noted<InsideNote>, 'node' | 'note'>;
 
 /** A commit that comes after its application has moved on surprises everyone, so it is told apart from the request. */
-function markLateCommit({ key, data }: Entry, { earlier, nameOf }: Place<InsideNote>): Mark {
+function markLateCommit({ key, data }: Entry, { earlier, nameOf }: RequestAtNode<InsideNote>): RequestEvent {
   const request = requestOf(data);
   const end = earlier.find(
     ({ node, note }) => (note.note === 'answered' || note.note === 'gave-up') && `${node}.${note.serial}` === request,

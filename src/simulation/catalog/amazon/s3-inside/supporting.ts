@@ -6,12 +6,12 @@ import type { InsideMessage } from './model/messages.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { onShelves, shelfOf } from '../../kit/views/board.ts';
 import { supportingPart, ZONE_IDS } from '../../kit/views/sketch.ts';
-import type { Shown } from './shown.ts';
+import type { ShownObject } from './shown.ts';
 import { listUploads } from './uploads.ts';
 
 type Moment = PicturedMoment<InsideMessage>;
 
-export function listSupportingParts(moment: Moment, shown: Shown): SupportingPart[] {
+export function listSupportingParts(moment: Moment, shown: ShownObject): SupportingPart[] {
   const replicas = [INDEX, WITNESSES, [...JOURNAL, CONFIGURATION]].map((nodes) => supportingPart(nodes));
   const disks = { ...supportingPart(DISKS, ...ZONE_IDS), without: { cards: [disksCard(moment, shown)], gauges: [] } };
   // Each application has a front end of its own, and the third one only takes retries.
@@ -19,7 +19,7 @@ export function listSupportingParts(moment: Moment, shown: Shown): SupportingPar
 }
 
 /** Draws one box with the uploads, in place of a card for each disk. */
-function disksCard(moment: Moment, { key, current }: Shown): Card {
+function disksCard(moment: Moment, { key, current }: ShownObject): Card {
   const records = listUploads(key, current, moment).map(({ content, standing }, column) => ({
     column,
     text: content,

@@ -21,7 +21,7 @@ interface Write {
   readonly basedOn: Read | undefined;
 }
 
-export interface Anomaly {
+export interface S3Anomaly {
   readonly kind: 'stale-read' | 'lost-update';
   /** The answer that reveals the anomaly. */
   readonly event: EventId;
@@ -30,7 +30,7 @@ export interface Anomaly {
   readonly missed: Write;
 }
 
-export function listAnomalies(moment: Pick<TracedMoment<unknown>, 'trace' | 'step'>): Anomaly[] {
+export function listAnomalies(moment: Pick<TracedMoment<unknown>, 'trace' | 'step'>): S3Anomaly[] {
   const { trace } = moment;
   // Only a read-modify-write sends its PUT from a timer, which stands for the work between the two requests.
   const isDerived = (call: EventId): boolean => trace.at(trace.firstEvent(trace.stepOf(call))).kind === 'timer';
@@ -41,7 +41,7 @@ export function listAnomalies(moment: Pick<TracedMoment<unknown>, 'trace' | 'ste
 export function* findAnomalies(
   notes: readonly Noted<S3Note>[],
   isDerived: (call: EventId) => boolean,
-): Generator<Anomaly> {
+): Generator<S3Anomaly> {
   const calls = new Map<NodeId, EventId>();
   const writes = new Map<string, readonly Write[]>();
   const reads = new Map<NodeId, Read>();

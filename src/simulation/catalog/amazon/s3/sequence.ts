@@ -10,8 +10,8 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import type { NameOf, PicturedMoment } from '../../kit/definition.ts';
 import { whole } from '../../kit/format.ts';
 import { notesUntil } from '../../kit/notes.ts';
-import { buildSequenceView, type Wording } from '../../kit/views/sequence.ts';
-import { listAnomalies, type Anomaly } from './anomalies.ts';
+import { buildSequenceView, type CaptionOrText } from '../../kit/views/sequence.ts';
+import { listAnomalies, type S3Anomaly } from './anomalies.ts';
 import { MULTIPART } from '../../../../engine/building-blocks/s3-limits.ts';
 
 const ERRORS: Readonly<Record<Exclude<Status, 200>, string>> = {
@@ -78,12 +78,12 @@ function describeCondition(condition: Condition | null, contentOf: ContentOf): s
   return condition.header === 'If-Match' ? ` if still “${contentOf(condition.etag)}”` : ' if absent';
 }
 
-function describeResponse({ status, value }: Response): Wording {
+function describeResponse({ status, value }: Response): CaptionOrText {
   if (status !== 200) return { text: `✗ ${status} ${ERRORS[status]}`, tone: 'bad' };
   return value === null ? { text: 'OK', tone: 'good' } : `reads “${value}”`;
 }
 
-function describeAnomaly({ kind, client, missed }: Anomaly, nameOf: NameOf): Remark {
+function describeAnomaly({ kind, client, missed }: S3Anomaly, nameOf: NameOf): Remark {
   const text =
     kind === 'stale-read'
       ? `✗ Stale read: ${nameOf(client)} doesn’t see ${nameOf(missed.client)}’s completed write`
@@ -91,14 +91,14 @@ function describeAnomaly({ kind, client, missed }: Anomaly, nameOf: NameOf): Rem
   return { text, tone: 'bad' };
 }
 
-function statusOfIndex({ disk }: Node<S3Message>, contentOf: ContentOf): Wording {
+function statusOfIndex({ disk }: Node<S3Message>, contentOf: ContentOf): CaptionOrText {
   const upload = Object.values(uploadsOn(disk)).at(-1);
   if (upload) return { text: `${counted(upload.parts, 'part')} billed, not readable`, tone: 'warning' };
   const entry = Object.values(entriesOn(disk)).at(-1);
   return entry && { text: `${entry.key} = ${contentOf(entry.etag)}`, tone: 'active' };
 }
 
-function statusOfCache({ life }: Node<S3Message>, contentOf: ContentOf): Wording {
+function statusOfCache({ life }: Node<S3Message>, contentOf: ContentOf): CaptionOrText {
   const entry = life instanceof FrontEnd ? Object.values(life.state.cache).at(-1)?.entry : undefined;
   return entry && `cache: “${contentOf(entry.etag)}”`;
 }

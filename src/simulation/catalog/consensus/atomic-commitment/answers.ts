@@ -3,9 +3,9 @@ import type { VotingMessage } from './model/voting.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { EventId } from '../../../../engine/sim/trace.ts';
 import { findCrash, listDeliveredTo } from '../../kit/notes.ts';
-import type { History, Subject } from './subject.ts';
+import type { RunSoFar, WatchedTransaction } from './subject.ts';
 
-export interface Answers {
+export interface CollectedAnswers {
   /** Whether each participant that has answered agrees. */
   readonly agrees: ReadonlyMap<NodeId, boolean>;
   readonly missing: readonly NodeId[];
@@ -19,12 +19,17 @@ type Answer =
   | Extract<VotingMessage, { readonly type: 'vote' }>
   | { readonly type: 'acknowledgement'; readonly transaction: string };
 
-export function countVotes(history: History, subject: Subject): Answers {
+export function countVotes(history: RunSoFar, subject: WatchedTransaction): CollectedAnswers {
   return countAnswers(history, subject, 'vote', subject.began);
 }
 
 /** A phase ends when the coordinator precommits, decides or crashes. @param since the note that began the phase */
-export function countAnswers(history: History, subject: Subject, type: Answer['type'], since: EventId): Answers {
+export function countAnswers(
+  history: RunSoFar,
+  subject: WatchedTransaction,
+  type: Answer['type'],
+  since: EventId,
+): CollectedAnswers {
   const { transaction, coordinator, participants, notes } = subject;
   const next = notes.find(
     ({ node, event, note }) => node === coordinator && event > since && ['precommitted', 'decided'].includes(note.note),

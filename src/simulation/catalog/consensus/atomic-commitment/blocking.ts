@@ -1,5 +1,5 @@
 /** Close-ups of blocking: why participants in doubt can't decide, and what their locks do to other transactions. */
-import type { Cell, Link, Strip } from '../../../../shared/contract/simulation/views/network.ts';
+import type { Cell, CellLink, Strip } from '../../../../shared/contract/simulation/views/network.ts';
 import type { Decided } from './model/voting.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
@@ -16,7 +16,7 @@ const CRASH = remark('✗ crashes', 'bad');
 const SEEN = ['vote yes', 'silence'].map((text): Cell => ({ ...remark(text), hue: 1 }));
 
 /** @param events what the coordinator did */
-function drawPast(events: Cell[], votes: Link, risk: string): Strip[] {
+function drawPast(events: Cell[], votes: CellLink, risk: string): Strip[] {
   return [
     { name: 'Coordinator', cells: events, isTimeline: true },
     { name: 'Participants', cells: SEEN, isTimeline: true, links: [votes, null], verdict: remark(risk, 'bad') },
@@ -78,7 +78,7 @@ export function explainLockOut(moment: PicturedMoment<unknown>): Reasoning | und
     if (readStanding(simulator.nodes[id]!, transaction).hasPrepared) return { ...remark('vote yes'), hue: 1 };
     return isAsked(id) ? { ...remark('needs it'), isOpen: true } : null;
   };
-  const drawLink = (id: NodeId): Link | null => {
+  const drawLink = (id: NodeId): CellLink | null => {
     if (isRefusing(id)) return { sign: 'lost', ...remark('locked', 'bad') };
     return isAsked(id) ? { sign: 'up', ...remark('') } : null;
   };

@@ -5,7 +5,7 @@
 import type { CommandFormView } from '../../../../shared/contract/simulation/simulation.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { createNamer, parseTransaction, type TransactionId } from './model/transaction.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import { namesOf } from '../../../../engine/sim/names.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { SimulationDefinition } from '../../kit/definition.ts';
@@ -13,10 +13,10 @@ import type { SimulationDefinition } from '../../kit/definition.ts';
 type Nodes = readonly { readonly name: string }[];
 
 export interface CommitmentCommands {
-  commandForm(node: NodeId, system: { readonly nodes: Nodes }, told: readonly Command[]): CommandFormView;
+  commandForm(node: NodeId, system: { readonly nodes: Nodes }, told: readonly NodeCommand[]): CommandFormView;
   readonly offers: NonNullable<SimulationDefinition<unknown>['offers']>;
   /** @throws UserError for a command that can't be read, or for an unknown participant or a used name */
-  checkCommand(command: Command, system: { readonly nodes: Nodes }, told: readonly Command[]): void;
+  checkCommand(command: NodeCommand, system: { readonly nodes: Nodes }, told: readonly NodeCommand[]): void;
 }
 
 /**
@@ -26,7 +26,7 @@ export interface CommitmentCommands {
  */
 export function commitmentCommands(letter: string, participant: string): CommitmentCommands {
   const begins = (node: NodeId, nodes: Nodes) => !(nodes[node]?.name ?? letter).startsWith(letter);
-  const begunBefore = (nodes: Nodes, told: readonly Command[]) =>
+  const begunBefore = (nodes: Nodes, told: readonly NodeCommand[]) =>
     told.filter(({ node }) => begins(node, nodes)).map(({ command }) => nameIn(command));
   return {
     commandForm(node, system, told) {

@@ -14,31 +14,34 @@ import {
   type NodeLook,
   type Reasoning,
 } from '../../kit/views/network.ts';
-import type { Story } from '../../kit/views/story.ts';
+import type { OperationStory } from '../../kit/views/story.ts';
 import { countVotes } from './answers.ts';
 import { explainLockOut } from './blocking.ts';
 import { drawCoordinatedTable, drawCoordinatorDecision } from './coordinated-table.ts';
 import { describeParticipant, findLock, readStanding, tallyVotes } from './records.ts';
-import { findDecision, findSubject, type CommitNote, type Subject } from './subject.ts';
+import { findDecision, findSubject, type CommitNote, type WatchedTransaction } from './subject.ts';
 
 type CommitMessage = TwoPhaseMessage | ThreePhaseMessage;
 
 interface CoordinatedOptions<Message> extends Pick<NetworkOptions<Message>, 'words'> {
   readonly coordinators: number;
   /** Draws a node's precommit. Only a protocol with a phase between the vote and the decision provides this. */
-  drawPrecommit?(node: Node<Message>, subject: Subject): Cell | null;
+  drawPrecommit?(node: Node<Message>, subject: WatchedTransaction): Cell | null;
   /** A table that takes the place of the nodes' records, if the protocol has one for this transaction. */
-  replaceTable?(records: NetworkTable, subject: Subject): NetworkTable | undefined;
+  replaceTable?(records: NetworkTable, subject: WatchedTransaction): NetworkTable | undefined;
   /** What a coordinator that restarts without a record answers, if it answers at once. */
   readonly presumption?: string;
   /** The participant that has taken the coordinator's place, if one has. */
-  findSuccessor?(subject: Subject): NodeId | undefined;
+  findSuccessor?(subject: WatchedTransaction): NodeId | undefined;
   /** The card that explains a transaction that has left its usual way. */
-  explainTrouble(subject: Subject): Reasoning | undefined;
+  explainTrouble(subject: WatchedTransaction): Reasoning | undefined;
   /** What a participant knows besides its locks. */
-  describeKnowledge(participant: Node<Message>, subject: Subject | undefined): NonNullable<NodeLook['fields']>[number];
+  describeKnowledge(
+    participant: Node<Message>,
+    subject: WatchedTransaction | undefined,
+  ): NonNullable<NodeLook['fields']>[number];
   /** The story of a transaction, whose messages stay in the picture. */
-  tell(subject: Subject): Story;
+  tell(subject: WatchedTransaction): OperationStory;
   isBlocked(participant: Node<Message>, transaction: TransactionId): boolean;
 }
 
@@ -116,7 +119,7 @@ function findLatestNews(moment: PicturedMoment<unknown>): TransactionId | undefi
     .transaction;
 }
 
-function findLatestBy(coordinator: NodeId, moment: PicturedMoment<unknown>): Subject | undefined {
+function findLatestBy(coordinator: NodeId, moment: PicturedMoment<unknown>): WatchedTransaction | undefined {
   const began = notesUntil<CommitNote>(moment).findLast(
     ({ node, note }) => note.note === 'began' && node === coordinator,
   );
@@ -125,7 +128,7 @@ function findLatestBy(coordinator: NodeId, moment: PicturedMoment<unknown>): Sub
 
 function describeCoordinator(
   node: Node<unknown>,
-  subject: Subject | undefined,
+  subject: WatchedTransaction | undefined,
   presumption: string | undefined,
   moment: PicturedMoment<unknown>,
 ): NodeLook {

@@ -7,14 +7,14 @@ import type { PicturedMoment } from '../../kit/definition.ts';
 import { findCrash } from '../../kit/notes.ts';
 import { remark } from '../../kit/views/network.ts';
 import { drawDecision, drawRecordTable, findLock, NO, readDecision, readStanding, YES } from './records.ts';
-import { findDecision, listNotes, type History, type Subject } from './subject.ts';
+import { findDecision, listNotes, type RunSoFar, type WatchedTransaction } from './subject.ts';
 
 /** @param drawPrecommit set if a precommit follows the vote. It takes the vote's column, because it implies a yes. */
 export function drawCoordinatedTable<Message>(
   moment: PicturedMoment<Message>,
-  subject: Subject | undefined,
+  subject: WatchedTransaction | undefined,
   coordinators: number,
-  drawPrecommit?: (node: Node<Message>, subject: Subject) => Cell | null,
+  drawPrecommit?: (node: Node<Message>, subject: WatchedTransaction) => Cell | null,
 ): NetworkTable {
   const { nodes } = moment.simulator;
   const columns = [drawPrecommit ? 'Precommit' : 'Vote', 'Decision'];
@@ -37,14 +37,14 @@ export function drawCoordinatedTable<Message>(
   return drawRecordTable(drawPrecommit ? 'Progress' : 'Log records', subject, columns, rows);
 }
 
-export function drawVote(participant: Node<unknown>, subject: Subject): Cell | null {
+export function drawVote(participant: Node<unknown>, subject: WatchedTransaction): Cell | null {
   if (readStanding(participant, subject.transaction).hasPrepared) return YES;
   const vote = listNotes<VotingNote & { readonly note: 'voted' }>(subject, 'voted', participant.id).at(-1);
   if (!vote) return null;
   return vote.note.yes ? { ...YES, isVoid: true, footnote: 'lost in a crash' } : NO;
 }
 
-function drawParticipantDecision(participant: Node<unknown>, { transaction }: Subject): Cell | null {
+function drawParticipantDecision(participant: Node<unknown>, { transaction }: WatchedTransaction): Cell | null {
   const standing = readStanding(participant, transaction);
   const decision = readDecision(standing);
   if (decision) return drawDecision(decision);
@@ -55,7 +55,11 @@ function drawParticipantDecision(participant: Node<unknown>, { transaction }: Su
  * A coordinator with presumed abort keeps no record of an abort, and discards that of a commit once it's acknowledged.
  * @returns null while it has yet to decide
  */
-export function drawCoordinatorDecision(coordinator: Node<unknown>, subject: Subject, history: History): Cell | null {
+export function drawCoordinatorDecision(
+  coordinator: Node<unknown>,
+  subject: WatchedTransaction,
+  history: RunSoFar,
+): Cell | null {
   const logged = readDecision(readStanding(coordinator, subject.transaction));
   if (logged) return drawDecision(logged);
   const decision = findDecision(subject, coordinator.id);

@@ -16,7 +16,7 @@ import { drawTransactions } from './transactions.ts';
 const HORIZON = 60 * SECOND;
 
 /** The roles of the nodes in a run. */
-export interface Roles {
+export interface CommitRoles {
   readonly nodes: readonly NodeId[];
   /** Nodes that begin transactions. */
   readonly beginners: readonly NodeId[];
@@ -25,7 +25,7 @@ export interface Roles {
 }
 
 interface CommonParts<Message> {
-  rolesOf(values: Values): Roles;
+  rolesOf(values: Values): CommitRoles;
   /** The time limit for decisions, counted from the end of the faults. The network may still lose messages. */
   timeToDecide(values: Values): Micros;
   readonly properties?: readonly Property[];

@@ -1,13 +1,13 @@
 /** What the network views of all commit protocols show of a node: its vote, its locks, and its decision. */
 import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
-import type { Cell, NetworkTable, Tally, TableRow } from '../../../../shared/contract/simulation/views/network.ts';
+import type { Cell, NetworkTable, VoteTally, TableRow } from '../../../../shared/contract/simulation/views/network.ts';
 import { buildLedger, NO_STANDING, readRecords, type Standing } from './model/ledger.ts';
 import type { Decision, TransactionId } from './model/transaction.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { NameOf, PicturedMoment } from '../../kit/definition.ts';
 import { remark, buildTally, type NodeLook } from '../../kit/views/network.ts';
-import { listOverlapping, type Subject } from './subject.ts';
+import { listOverlapping, type WatchedTransaction } from './subject.ts';
 import { doubtsOn } from './view.ts';
 
 export const YES: Cell = { ...remark('yes'), hue: 1 };
@@ -38,7 +38,7 @@ export function drawDecision(decision: Decision): Cell {
 }
 
 /** Builds the tally of a transaction's votes. A commit needs all of them, not just a majority. */
-export function tallyVotes(yes: number, no: number, voters: number): Tally {
+export function tallyVotes(yes: number, no: number, voters: number): VoteTally {
   return { ...buildTally(yes, voters, voters, `${yes} yes`), no, ...(no > 0 && { text: 'vetoed' }) };
 }
 
@@ -50,7 +50,7 @@ export function nameResource(participant: NodeId, nameOf: NameOf): string | unde
 
 export function describeParticipant(
   node: Node<unknown>,
-  subject: Subject | undefined,
+  subject: WatchedTransaction | undefined,
   isBlocked: (transaction: TransactionId) => boolean,
   moment: PicturedMoment<unknown>,
 ): NodeLook {
@@ -73,7 +73,7 @@ export function describeParticipant(
 
 export function drawRecordTable(
   name: string,
-  subject: Subject | undefined,
+  subject: WatchedTransaction | undefined,
   columns: readonly string[],
   rows: TableRow[],
 ): NetworkTable {

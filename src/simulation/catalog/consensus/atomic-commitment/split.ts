@@ -2,19 +2,23 @@
 import type { Decided } from './model/voting.ts';
 import type { NameOf } from '../../kit/definition.ts';
 import type { Noted } from '../../kit/notes.ts';
-import { check, say, type Line, type Reasoning } from '../../kit/views/network.ts';
-import { listDeciders, listNotes, type Subject } from './subject.ts';
+import { check, say, type ReasoningLine, type Reasoning } from '../../kit/views/network.ts';
+import { listDeciders, listNotes, type WatchedTransaction } from './subject.ts';
 import { formatNodes, PAST } from './words.ts';
 
 interface SplitWords {
   /** What went wrong before the decisions. */
-  readonly causes?: readonly Line[];
+  readonly causes?: readonly ReasoningLine[];
   /** Why a node decided, for the reasons that only one protocol has. */
   explainCause?(decision: Noted<Decided<string>>): string | undefined;
 }
 
 /** Explains a split decision by its first commit and its first abort. Returns undefined unless the nodes disagree. */
-export function explainSplit(subject: Subject, nameOf: NameOf, words: SplitWords = {}): Reasoning | undefined {
+export function explainSplit(
+  subject: WatchedTransaction,
+  nameOf: NameOf,
+  words: SplitWords = {},
+): Reasoning | undefined {
   const decisions = listNotes<Decided<string>>(subject, 'decided');
   const [first] = decisions;
   const second = decisions.find(({ note }) => note.decision !== first!.note.decision);

@@ -4,12 +4,12 @@ import type { PicturedMoment } from '../../kit/definition.ts';
 import { inWords } from '../../kit/format.ts';
 import { recordMessages, type Sent } from '../../kit/views/sent-messages.ts';
 import { nameSenders, type StoryStep } from '../../kit/views/story.ts';
-import { listNotes, type Subject } from './subject.ts';
+import { listNotes, type WatchedTransaction } from './subject.ts';
 
 const listSent = recordMessages<VotingMessage>(({ type }) => type === 'prepare' || type === 'vote');
 
 /** The requests to prepare, the votes, and the votes that the coordinator waited for in vain. */
-export function tellVoting(subject: Subject, moment: PicturedMoment<unknown>): StoryStep[] {
+export function tellVoting(subject: WatchedTransaction, moment: PicturedMoment<unknown>): StoryStep[] {
   const { transaction, coordinator, began } = subject;
   const { nameOf } = moment;
   const isOwn = ({ message }: Sent<VotingMessage>): boolean => message.transaction === transaction;

@@ -7,9 +7,9 @@ import type { TracedMoment } from '../../kit/definition.ts';
 import { notesUntil, type Noted } from '../../kit/notes.ts';
 
 /** A run up to a step. */
-export type History = Pick<TracedMoment<unknown>, 'trace' | 'step'>;
+export type RunSoFar = Pick<TracedMoment<unknown>, 'trace' | 'step'>;
 
-export interface Subject {
+export interface WatchedTransaction {
   readonly transaction: TransactionId;
   readonly coordinator: NodeId;
   readonly participants: readonly number[];
@@ -26,7 +26,7 @@ export interface CommitNote {
 }
 
 /** Finds a transaction, by default the latest. Returns undefined if it hasn't begun. */
-export function findSubject(history: History, transaction?: TransactionId): Subject | undefined {
+export function findSubject(history: RunSoFar, transaction?: TransactionId): WatchedTransaction | undefined {
   const all = notesUntil<CommitNote>(history);
   const found = all.findLast(
     ({ note }) => note.note === 'began' && note.transaction === (transaction ?? note.transaction),
@@ -38,7 +38,7 @@ export function findSubject(history: History, transaction?: TransactionId): Subj
 }
 
 /** Finds the transaction of the latest note. The sentence tells that note, so the picture follows it. */
-export function findNarratedSubject(history: History): Subject | undefined {
+export function findNarratedSubject(history: RunSoFar): WatchedTransaction | undefined {
   const latest = notesUntil<CommitNote>(history).findLast(({ note }) => note.transaction !== undefined);
   return findSubject(history, latest?.note.transaction) ?? findSubject(history);
 }
@@ -47,7 +47,7 @@ export function findNarratedSubject(history: History): Subject | undefined {
  * The other transactions that have had news since this one began, the latest first. A sentence may be about any of
  * them. A participant may abort one that its coordinator hasn't begun.
  */
-export function listOverlapping(history: History, { transaction, began }: Subject): TransactionId[] {
+export function listOverlapping(history: RunSoFar, { transaction, began }: WatchedTransaction): TransactionId[] {
   const since = notesUntil<CommitNote>(history).flatMap(({ event, note }) =>
     event > began ? (note.transaction ?? []) : [],
   );
@@ -56,7 +56,7 @@ export function listOverlapping(history: History, { transaction, began }: Subjec
 
 /** Lists notes about the transaction. @param node restricts them to one node's notes */
 export function listNotes<Note extends CommitNote>(
-  { notes }: Subject,
+  { notes }: WatchedTransaction,
   name: Note['note'],
   node?: NodeId,
 ): Noted<Note>[] {
@@ -64,7 +64,7 @@ export function listNotes<Note extends CommitNote>(
 }
 
 /** A node's decision, whether or not its log still has it. */
-export function findDecision(subject: Subject, node: NodeId): Decision | undefined {
+export function findDecision(subject: WatchedTransaction, node: NodeId): Decision | undefined {
   return listNotes<Decided<string>>(subject, 'decided', node).at(-1)?.note.decision;
 }
 

@@ -10,7 +10,7 @@ import { GROUP_PROPERTIES, GroupSafety } from './model/properties.ts';
 import { groupSystem } from './model/system.ts';
 import { SECOND, type Micros } from '../../../../engine/sim/time.ts';
 import { checkFresh, freshName, nameIn } from '../atomic-commitment/commands.ts';
-import { commonDefinition, type Roles } from '../atomic-commitment/definition.ts';
+import { commonDefinition, type CommitRoles } from '../atomic-commitment/definition.ts';
 import { defineSimulation, type Values } from '../../kit/definition.ts';
 import { beyondMajorities, preventionByRules } from '../../kit/remedies.ts';
 import { elementsOfGroups } from './elements.ts';
@@ -79,7 +79,7 @@ export const commitOverGroupsSimulation = defineSimulation<GroupMessage>({
 });
 
 /** Nodes begin transactions, and groups take part in them. */
-function rolesOf(values: Values): Roles {
+function rolesOf(values: Values): CommitRoles {
   const { groups, members } = groupParameters(values);
   const nodes = Array.from({ length: groups * members }, (_, id) => id);
   return { nodes, beginners: nodes, participants: groupsOf({ groups }) };

@@ -10,15 +10,15 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { Simulator } from '../../../../engine/sim/simulator.ts';
 import { isCutOff, type Conditions } from '../atomic-commitment/standing.ts';
-import { reachOf, type Condition, type Ensemble } from '../../kit/quorum-reach.ts';
+import { reachOf, type NodeCondition, type Ensemble } from '../../kit/quorum-reach.ts';
 import { nodeConditions } from '../../kit/stuck.ts';
 import { findDeafLeader } from '../raft/standing.ts';
 import { groupIn } from './view.ts';
 
-export type Members = readonly Node<GroupMessage>[];
+export type GroupNodes = readonly Node<GroupMessage>[];
 
 /** The members of each group, by its name. */
-export function groupsIn({ nodes }: Pick<Simulator<GroupMessage>, 'nodes'>): ReadonlyMap<string, Members> {
+export function groupsIn({ nodes }: Pick<Simulator<GroupMessage>, 'nodes'>): ReadonlyMap<string, GroupNodes> {
   return groupBy(nodes, ({ name }) => groupIn(name));
 }
 
@@ -29,7 +29,7 @@ export function conditionsOf(simulator: Simulator<GroupMessage>): Conditions {
     const { life } = simulator.nodes[node]!;
     return life instanceof GroupMember && life.raft.state.damage !== null;
   };
-  return { conditionOf: (node): Condition => (isLost(node) ? 'lost' : conditionOf(node)), isCut };
+  return { conditionOf: (node): NodeCondition => (isLost(node) ? 'lost' : conditionOf(node)), isCut };
 }
 
 /** A transaction that a group has voted for without knowing the decision. */
@@ -48,7 +48,7 @@ export function collectGroupDoubts(simulator: Simulator<GroupMessage>): readonly
   });
 }
 
-function livesOf(members: Members): GroupMember[] {
+function livesOf(members: GroupNodes): GroupMember[] {
   return members.flatMap(({ life, status }) =>
     status === 'up' && life instanceof GroupMember && life.raft.state.damage === null ? [life] : [],
   );
@@ -78,13 +78,13 @@ export function isSureToHear(doubt: GroupDoubt, simulator: Simulator<GroupMessag
 function partiesTo(
   { group, coordinator }: GroupDoubt,
   simulator: Simulator<GroupMessage>,
-): readonly [own: Members, others: Members] {
+): readonly [own: GroupNodes, others: GroupNodes] {
   const groups = groupsIn(simulator);
   return [groups.get(group) ?? [], groups.get(coordinator) ?? []];
 }
 
 /** Tells for each pair of possible leaders whether they can talk to each other. */
-function checkLeaderPairs(own: Members, others: Members, conditions: Conditions): readonly boolean[] {
+function checkLeaderPairs(own: GroupNodes, others: GroupNodes, conditions: Conditions): readonly boolean[] {
   return listPossibleLeaders(own, conditions).flatMap((speaker) =>
     listPossibleLeaders(others, conditions).map((other) => speaker === other || !isCutOff(conditions, speaker, other)),
   );
@@ -94,7 +94,7 @@ function checkLeaderPairs(own: Members, others: Members, conditions: Conditions)
  * The members that may lead the group. If the leader of the latest term reaches a majority and all live members hear
  * it, it stays the leader.
  */
-function listPossibleLeaders(members: Members, conditions: Conditions): readonly NodeId[] {
+function listPossibleLeaders(members: GroupNodes, conditions: Conditions): readonly NodeId[] {
   const ensemble = ensembleOf(members, conditions);
   const { members: ids, conditionOf, isCut, isQuorum } = ensemble;
   if (findDeafLeader(ensemble, raftIn(members)) !== undefined) return [];
@@ -111,13 +111,13 @@ function listPossibleLeaders(members: Members, conditions: Conditions): readonly
   return leader === undefined ? reaching : [leader];
 }
 
-export function ensembleOf(members: Members, conditions: Conditions): Ensemble {
+export function ensembleOf(members: GroupNodes, conditions: Conditions): Ensemble {
   const ids = members.map(({ id }) => id);
   return { ...conditions, leaders: ids, members: ids, isQuorum: ({ length }) => length >= majority(ids.length) };
 }
 
 /** A member's Raft server; undefined while it is down. */
-export function raftIn(members: Members): (node: NodeId) => RaftServer | undefined {
+export function raftIn(members: GroupNodes): (node: NodeId) => RaftServer | undefined {
   return (node) => {
     const life = members.find(({ id }) => id === node)?.life;
     return life instanceof GroupMember ? life.raft : undefined;
@@ -137,13 +137,13 @@ function hearsFromTheLost(
 }
 
 /** Whether a live member already has the decision, so the group needn't ask another one. */
-function knowsDecision(members: Members, transaction: TransactionId): boolean {
+function knowsDecision(members: GroupNodes, transaction: TransactionId): boolean {
   return livesOf(members).some((life) => life.underWay(transaction).some(({ record }) => record !== 'prepare'));
 }
 
 function isBeingTold(
   simulator: Simulator<GroupMessage>,
-  members: Members,
+  members: GroupNodes,
   transaction: TransactionId,
   { conditionOf, isCut }: Conditions,
 ): boolean {

@@ -1,7 +1,7 @@
 /** A failover: a group's vote passes from its old leader to the new one, through the Raft log. */
 import { groupOf } from './model/layout.ts';
 import { recordIn, type GroupMessage } from './model/messages.ts';
-import type { Subject } from '../atomic-commitment/subject.ts';
+import type { WatchedTransaction } from '../atomic-commitment/subject.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { findCrash } from '../../kit/notes.ts';
 import type { StoryStep } from '../../kit/views/story.ts';
@@ -11,7 +11,7 @@ import { listEntries, readLogged } from './records.ts';
 
 type Moment = PicturedMoment<GroupMessage>;
 
-export function describeElection(election: Election, { transaction }: Subject, moment: Moment): StoryStep {
+export function describeElection(election: Election, { transaction }: WatchedTransaction, moment: Moment): StoryStep {
   const { nameOf, simulator } = moment;
   const { node, event, note } = election;
   const layout = layoutOf(moment);

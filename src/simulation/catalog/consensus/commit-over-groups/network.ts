@@ -5,7 +5,7 @@ import { GroupMember } from './model/member.ts';
 import { recordIn, type GroupId, type GroupMessage } from './model/messages.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import { describeOutcome, drawRecordTable, tallyVotes } from '../atomic-commitment/records.ts';
-import { findNarratedSubject, type CommitNote, type Subject } from '../atomic-commitment/subject.ts';
+import { findNarratedSubject, type CommitNote, type WatchedTransaction } from '../atomic-commitment/subject.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { notesUntil } from '../../kit/notes.ts';
 import { buildNetworkView, remark, drawTimer, type NodeLook } from '../../kit/views/network.ts';
@@ -83,7 +83,12 @@ function isRedundant(message: GroupMessage, receiver: Member): boolean {
   return receiver.status === 'crashed' || isResent(message, receiver);
 }
 
-function describeMember(node: Member, group: GroupId, subject: Subject | undefined, moment: Moment): NodeLook {
+function describeMember(
+  node: Member,
+  group: GroupId,
+  subject: WatchedTransaction | undefined,
+  moment: Moment,
+): NodeLook {
   if (!(node.life instanceof GroupMember)) return { caption: null };
   const { raft, coordinator } = node.life;
   const { role } = raft.state;

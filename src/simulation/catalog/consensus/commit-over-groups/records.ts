@@ -7,7 +7,7 @@ import { replayVotes } from './model/transaction-table.ts';
 import type { Entry } from '../raft/model/messages.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import { drawDecision, NO, YES } from '../atomic-commitment/records.ts';
-import type { Subject } from '../atomic-commitment/subject.ts';
+import type { WatchedTransaction } from '../atomic-commitment/subject.ts';
 
 type Member = Node<GroupMessage>;
 
@@ -21,7 +21,7 @@ export function listEntries({ disk: { log } }: Member): Entry[] {
 }
 
 /** A record is committed once a member has executed it. A prepare that finds the resource taken is a no, and aborts. */
-export function readCommitted(group: GroupId, { notes }: Subject, layout: Layout): Records {
+export function readCommitted(group: GroupId, { notes }: WatchedTransaction, layout: Layout): Records {
   const own = notes.flatMap(({ node, note }) => (groupOf(node, layout) === group ? (note as GroupNote) : []));
   if (own.some(({ note }) => note === 'refused')) return { vote: false, decision: 'abort' };
   return {

@@ -6,10 +6,16 @@ import { groupName, groupOf, membersOf } from './model/layout.ts';
 import { recordIn, type GroupId, type GroupMessage } from './model/messages.ts';
 import { majority } from '../paxos/model/ballots.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
-import type { Subject } from '../atomic-commitment/subject.ts';
+import type { WatchedTransaction } from '../atomic-commitment/subject.ts';
 import type { NameOf, PicturedMoment } from '../../kit/definition.ts';
 import { recordMessages, type Sent } from '../../kit/views/sent-messages.ts';
-import { nameReceivers, nameSenders, tellMajority, type Story, type StoryStep } from '../../kit/views/story.ts';
+import {
+  nameReceivers,
+  nameSenders,
+  tellMajority,
+  type OperationStory,
+  type StoryStep,
+} from '../../kit/views/story.ts';
 import { describeElection } from './failover.ts';
 import { layoutOf } from './layout.ts';
 import { listElections, type Election } from './leaders.ts';
@@ -26,7 +32,7 @@ const listSent = recordMessages<GroupMessage>((message) =>
     : ['prepare', 'vote', 'decision'].includes(message.type),
 );
 
-export function tellGroups(subject: Subject, moment: Moment): Story {
+export function tellGroups(subject: WatchedTransaction, moment: Moment): OperationStory {
   const { transaction, coordinator, participants } = subject;
   const layout = layoutOf(moment);
   const home = groupOf(coordinator, layout);
@@ -65,7 +71,10 @@ function placeInTime({ id, end }: Sent, election: Election | undefined): number 
 }
 
 /** The latest election in a group that takes part, if its winner didn't know the transaction's outcome yet. */
-function findInterruption({ began, coordinator, participants, notes }: Subject, moment: Moment): Election | undefined {
+function findInterruption(
+  { began, coordinator, participants, notes }: WatchedTransaction,
+  moment: Moment,
+): Election | undefined {
   const layout = layoutOf(moment);
   const groups = [groupOf(coordinator, layout), ...participants];
   const wasKnown = (election: Election): boolean =>
@@ -82,7 +91,7 @@ function findInterruption({ began, coordinator, participants, notes }: Subject, 
  * A message goes to all members of a group, and the copy for the member that was elected last stands for them. What a
  * group repeats to the same leader counts once: the copy that arrived first, or else the one that was sent last.
  */
-function listBetweenLeaders({ transaction, began }: Subject, moment: Moment): Message[] {
+function listBetweenLeaders({ transaction, began }: WatchedTransaction, moment: Moment): Message[] {
   const layout = layoutOf(moment);
   const elections = listElections(moment);
   const isToLeader = ({ to, end }: Message): boolean =>
@@ -116,7 +125,7 @@ function tellExchange(messages: readonly Message[], nameOf: NameOf): StoryStep {
 function tellCopies(
   kind: 'vote' | 'decision',
   groups: readonly GroupId[],
-  subject: Subject,
+  subject: WatchedTransaction,
   moment: Moment,
 ): StoryStep {
   const layout = layoutOf(moment);
@@ -132,7 +141,11 @@ function tellCopies(
   return { text, messages };
 }
 
-function countVoteCopies(group: GroupId, { transaction }: Subject, moment: Moment): Story['majority'] {
+function countVoteCopies(
+  group: GroupId,
+  { transaction }: WatchedTransaction,
+  moment: Moment,
+): OperationStory['majority'] {
   const members = membersOf(group, layoutOf(moment));
   const holders = members.filter((id) => readLogged(moment.simulator.nodes[id]!, transaction).vote !== undefined);
   if (holders.length === 0) return undefined;

@@ -9,7 +9,7 @@ import { MULTI_PAXOS_PROGRESS } from './model/progress.ts';
 import { MULTI_PAXOS_PROPERTIES } from './model/properties.ts';
 import { MultiPaxosSafety } from './model/safety.ts';
 import { multiPaxosSystem } from './model/system.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import { SECOND } from '../../../../engine/sim/time.ts';
 import { defineSimulation, type Values } from '../../kit/definition.ts';
@@ -97,6 +97,6 @@ function without(values: Values, node: NodeId): Values | undefined {
   return servers > 1 ? { ...values, nodes: servers - 1 } : undefined;
 }
 
-function checkCommand({ command }: Command): void {
+function checkCommand({ command }: NodeCommand): void {
   if (!readKeyValue(command, COMMAND_FORMS)) throw new UserError(`${COMMAND_FORMS}; "${command}" is none of them.`);
 }

@@ -14,7 +14,7 @@ import { scanner } from '../../kit/scan.ts';
 
 type Moment = TracedMoment<MultiPaxosMessage>;
 
-export type Takeover = Extract<MultiPaxosNote, { readonly note: 'took-over' }> & { readonly leader: NodeId };
+export type LeaderTakeover = Extract<MultiPaxosNote, { readonly note: 'took-over' }> & { readonly leader: NodeId };
 
 interface Proposal {
   readonly ballot: Ballot;
@@ -23,7 +23,7 @@ interface Proposal {
 }
 
 interface History {
-  highestTakeover: Takeover | undefined;
+  highestTakeover: LeaderTakeover | undefined;
   readonly proposals: Map<Slot, Proposal[]>;
   readonly promises: Map<NodeId, Ballot>;
 }
@@ -47,7 +47,7 @@ const readHistory = scanner(
 );
 
 /** The highest ballot that has got a majority of promises. Its server is the leader, as long as it leads. */
-export function findHighestTakeover(moment: Moment): Takeover | undefined {
+export function findHighestTakeover(moment: Moment): LeaderTakeover | undefined {
   return readHistory(moment).highestTakeover;
 }
 

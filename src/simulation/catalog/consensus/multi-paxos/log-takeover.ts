@@ -5,9 +5,9 @@ import { MultiPaxosClient } from './model/client.ts';
 import type { Entry, MultiPaxosMessage, Slot } from './model/messages.ts';
 import { sameValue } from '../../../../engine/sim/trace-compare.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
-import { bracket, logLabel, type Box } from '../../kit/views/log.ts';
+import { bracket, logLabel, type UnplacedRecord } from '../../kit/views/log.ts';
 import { formatValue } from './format.ts';
-import { findHighestTakeover, listProposals, type Takeover } from './history.ts';
+import { findHighestTakeover, listProposals, type LeaderTakeover } from './history.ts';
 
 type Moment = PicturedMoment<MultiPaxosMessage>;
 
@@ -42,13 +42,13 @@ export function insertPromises(
 
 interface Report {
   readonly column: number;
-  readonly box: Box;
+  readonly box: UnplacedRecord;
   /** What the leader did about it. */
   readonly action: Pick<LogArrow, 'text' | 'tone'>;
 }
 
 /** Returns undefined until the leader has proposed something for the slot, which a small window can delay. */
-function describeReport(slot: Slot, { ballot, holes, ignored }: Takeover, moment: Moment): Report | undefined {
+function describeReport(slot: Slot, { ballot, holes, ignored }: LeaderTakeover, moment: Moment): Report | undefined {
   const proposal = listProposals(slot, moment).find((each) => each.ballot === ballot);
   if (!proposal) return undefined;
   const column = slot - 1;

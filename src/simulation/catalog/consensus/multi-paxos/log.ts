@@ -8,7 +8,7 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { notesUntil } from '../../kit/notes.ts';
 import { copiesInFlight } from '../../kit/views/log-replicas.ts';
-import { logLabel, logView, nodeRow, type Box } from '../../kit/views/log.ts';
+import { logLabel, logView, nodeRow, type UnplacedRecord } from '../../kit/views/log.ts';
 import { listCalls } from '../raft/calls.ts';
 import { formatValue } from './format.ts';
 import { describeRole, isChosen } from './history.ts';
@@ -67,7 +67,7 @@ function recordsOf(log: SlotLog, moment: Moment): LogRecord[] {
   return columns.map((column) => ({ ...boxOf(log, column + 1, moment), column }));
 }
 
-function boxOf(log: SlotLog, slot: Slot, moment: Moment): Box {
+function boxOf(log: SlotLog, slot: Slot, moment: Moment): UnplacedRecord {
   const { nameOf } = moment;
   if (slot <= log.state.collected) return logLabel('snapshot');
   const entry = log.at(slot);

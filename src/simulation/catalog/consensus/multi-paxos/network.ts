@@ -15,7 +15,7 @@ import {
   drawTimer,
   type NodeLook,
 } from '../../kit/views/network.ts';
-import { listCalls, type Call } from '../raft/calls.ts';
+import { listCalls, type ClientCall } from '../raft/calls.ts';
 import { abbreviateCommand } from '../raft/format.ts';
 import { abbreviateValue } from './format.ts';
 import { describeRole, findHighestTakeover } from './history.ts';
@@ -80,7 +80,7 @@ function describeServer(node: Server, servers: number, moment: Moment): NodeLook
   };
 }
 
-function describeClient(node: Server, calls: readonly Call[], nameOf: NameOf): NodeLook {
+function describeClient(node: Server, calls: readonly ClientCall[], nameOf: NameOf): NodeLook {
   const latest = calls.findLast(({ client }) => client === node.id);
   if (!latest) return { caption: remark('client') };
   return {

@@ -7,17 +7,21 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import type { NameOf } from '../../kit/definition.ts';
 import { logLabel } from '../../kit/views/log.ts';
 import { remark } from '../../kit/views/network.ts';
-import { isStale, type Call } from '../raft/calls.ts';
+import { isStale, type ClientCall } from '../raft/calls.ts';
 import { abbreviateCommand } from '../raft/format.ts';
 
 /** A client that has crashed since it asked has forgotten the request, and no longer waits for its answer. */
-export function isAbandoned(call: Call, all: readonly Call[], { life }: Pick<Node<unknown>, 'life'>): boolean {
+export function isAbandoned(
+  call: ClientCall,
+  all: readonly ClientCall[],
+  { life }: Pick<Node<unknown>, 'life'>,
+): boolean {
   const isWaiting = life instanceof MultiPaxosClient && life.state.pending !== null;
   return call.end === Infinity && !(isWaiting && call === all.findLast(({ client }) => client === call.client));
 }
 
 /** A request's answer, which is marked if it is certainly stale. */
-export function describeCall(call: Call, all: readonly Call[], nameOf: NameOf): LogLabel {
+export function describeCall(call: ClientCall, all: readonly ClientCall[], nameOf: NameOf): LogLabel {
   const request = nameOf.command(formatKeyValue(call.command));
   if (call.end === Infinity) return logLabel('waiting…', 'active', request);
   const answer = `${nameOf.word(call.command.key)} = ${call.value ?? 'nothing'}`;
@@ -25,7 +29,7 @@ export function describeCall(call: Call, all: readonly Call[], nameOf: NameOf): 
 }
 
 /** A request's answer in a few words, for the client's card. */
-export function captionCall(call: Call, all: readonly Call[], nameOf: NameOf): Remark {
+export function captionCall(call: ClientCall, all: readonly ClientCall[], nameOf: NameOf): Remark {
   const request = abbreviateCommand(call.command, nameOf);
   if (call.end === Infinity) return remark(`${request} waiting…`, 'warning');
   if (call.command.op === 'set') return remark(`✓ ${request} saved`, 'good');

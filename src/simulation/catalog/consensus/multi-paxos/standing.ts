@@ -17,9 +17,9 @@ import {
   sayWhenTimerFires,
   whyIdle,
   whyUnanswered,
-  type Asked,
+  type AskedServer,
 } from '../../kit/standing.ts';
-import type { Condition } from '../../kit/quorum-reach.ts';
+import type { NodeCondition } from '../../kit/quorum-reach.ts';
 import { majorityOf, stuckWithoutQuorum, nodeConditions } from '../../kit/stuck.ts';
 import { multiPaxosFlaw } from './parameters.ts';
 import { findHoles } from './view.ts';
@@ -59,7 +59,7 @@ function explainClient(node: Node<MultiPaxosMessage>, client: MultiPaxosClient, 
   ];
 }
 
-function askedOf(id: NodeId, isRead: boolean, moment: Moment): Asked | undefined {
+function askedOf(id: NodeId, isRead: boolean, moment: Moment): AskedServer | undefined {
   const { life } = moment.simulator.nodes[id]!;
   if (!(life instanceof MultiPaxosServer) || life.state.damage !== null) return undefined;
   const { quorum } = life;
@@ -223,7 +223,7 @@ export function stuckMultiPaxos(moment: RunMoment<MultiPaxosMessage>): StuckView
   );
 }
 
-function conditionOf({ life, disk, status }: Node<MultiPaxosMessage>): Condition {
+function conditionOf({ life, disk, status }: Node<MultiPaxosMessage>): NodeCondition {
   if (life instanceof MultiPaxosServer) return life.state.damage === null ? status : 'lost';
   return disk.isDamaged('promised') || new SlotLog(disk).recover() !== null ? 'lost' : status;
 }

@@ -6,7 +6,7 @@ import type { EventId } from '../../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { findCrash, notesUntil, type Noted } from '../../kit/notes.ts';
 import { arrivedBefore, recordMessages, withoutLate } from '../../kit/views/sent-messages.ts';
-import { nameSenders, tellMajority, type Story, type StoryStep } from '../../kit/views/story.ts';
+import { nameSenders, tellMajority, type OperationStory, type StoryStep } from '../../kit/views/story.ts';
 import { abbreviateValue, slotsOf } from './format.ts';
 
 type Moment = PicturedMoment<MultiPaxosMessage>;
@@ -16,7 +16,7 @@ const MAX_SLOTS = 3;
 
 const listSent = recordMessages<MultiPaxosMessage>(({ type }) => type !== 'Heartbeat' && type !== 'HeartbeatReply');
 
-export function tellMultiPaxos(moment: Moment): Story | undefined {
+export function tellMultiPaxos(moment: Moment): OperationStory | undefined {
   const notes = notesUntil<MultiPaxosNote>(moment);
   for (let index = notes.length - 1; index >= 0; index--) {
     const start = findStart(notes[index]!, moment);
@@ -41,7 +41,7 @@ function findStart(noted: Noted<MultiPaxosNote>, moment: Moment): Noted<MultiPax
   );
 }
 
-function tellBallot({ node, event, note: { ballot } }: Named<'campaign'>, moment: Moment): Story {
+function tellBallot({ node, event, note: { ballot } }: Named<'campaign'>, moment: Moment): OperationStory {
   const { nameOf } = moment;
   const name = nameOf(node);
   const takeover = listNamed('took-over', moment).find((each) => each.event > event && each.node === node);
@@ -78,7 +78,10 @@ function tellBallot({ node, event, note: { ballot } }: Named<'campaign'>, moment
   };
 }
 
-function tellCommand({ node, event, note: { slot, ballot, value } }: Named<'proposed'>, moment: Moment): Story {
+function tellCommand(
+  { node, event, note: { slot, ballot, value } }: Named<'proposed'>,
+  moment: Moment,
+): OperationStory {
   const { nameOf } = moment;
   const name = nameOf(node);
   const { client, serial } = (value as Extract<typeof value, { readonly kind: 'command' }>).request;
@@ -137,7 +140,7 @@ function findRetreat(server: NodeId, since: EventId, moment: Moment): EventId {
   return Math.min(retreat?.event ?? Infinity, findCrash(moment, server, since) ?? Infinity);
 }
 
-function countServers(nodes: readonly NodeId[], deed: string, { simulator }: Moment): Story['majority'] {
+function countServers(nodes: readonly NodeId[], deed: string, { simulator }: Moment): OperationStory['majority'] {
   const { length } = simulator.nodes.filter(({ kind }) => kind === 'server');
   return tellMajority(nodes, length, majority(length), deed);
 }

@@ -1,5 +1,5 @@
 /** A close-up of a change of leaders: what the promises report for each open slot, and what the new leader makes of it. */
-import type { Cell, Link, Strip } from '../../../../shared/contract/simulation/views/network.ts';
+import type { Cell, CellLink, Strip } from '../../../../shared/contract/simulation/views/network.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import type { Entry, MultiPaxosMessage, MultiPaxosNote, Slot, Value } from './model/messages.ts';
 import type { MultiPaxosServer } from './model/server.ts';
@@ -9,7 +9,7 @@ import { sameValue } from '../../../../engine/sim/trace-compare.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { findLatestDeliveries } from '../../kit/deliveries.ts';
 import { actorAt } from '../../kit/notes.ts';
-import { check, remark, say, type Line, type Reasoning } from '../../kit/views/network.ts';
+import { check, remark, say, type ReasoningLine, type Reasoning } from '../../kit/views/network.ts';
 import { citeBrokenRule } from '../raft/broken-rule.ts';
 import { abbreviateValue, slotsOf } from './format.ts';
 import { multiPaxosFlaw } from './parameters.ts';
@@ -58,7 +58,7 @@ export function drawTakeover(takeover: Takeover, moment: Moment): Reasoning {
       : `The promises report nothing in ${formatSlots(open)}`,
     'warning',
   );
-  const outcome: Line =
+  const outcome: ReasoningLine =
     reported.length === 0
       ? say(`${name} fills the gap with a no-op`, 'active')
       : check(
@@ -90,7 +90,7 @@ export function drawTakeover(takeover: Takeover, moment: Moment): Reasoning {
       hue: ballot,
       isCurrent: true,
     })),
-    links: values.map((value): Link => ({ sign: 'down', ...remark(value ? 'adopts' : 'fills', 'active') })),
+    links: values.map((value): CellLink => ({ sign: 'down', ...remark(value ? 'adopts' : 'fills', 'active') })),
   };
   const silent = servers.filter(({ id }) => !promises.includes(id));
   const unseen = {

@@ -2,11 +2,11 @@
 import type { PaxosCommitMessage } from './model/messages.ts';
 import { CommitServer } from './model/server.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
-import { listNotes, type Subject } from '../atomic-commitment/subject.ts';
+import { listNotes, type WatchedTransaction } from '../atomic-commitment/subject.ts';
 import { formatNodes } from '../atomic-commitment/words.ts';
 import type { NameOf, PicturedMoment } from '../../kit/definition.ts';
 import { findCrash } from '../../kit/notes.ts';
-import { check, say, type Line, type Reasoning } from '../../kit/views/network.ts';
+import { check, say, type ReasoningLine, type Reasoning } from '../../kit/views/network.ts';
 import { paxosCommitParameters } from './parameters.ts';
 import type { NoteNamed, Votes } from './votes.ts';
 
@@ -19,7 +19,7 @@ export interface Leader {
 }
 
 /** The leader is the server with the highest ballot, among those that haven't crashed since they began theirs. */
-export function findLeader(subject: Subject, moment: Moment): Leader | undefined {
+export function findLeader(subject: WatchedTransaction, moment: Moment): Leader | undefined {
   const later = listNotes<NoteNamed<'ballot'>>(subject, 'ballot').toSorted(
     (one, other) => one.note.ballot - other.note.ballot,
   );
@@ -34,7 +34,7 @@ export function findLeader(subject: Subject, moment: Moment): Leader | undefined
 
 /** Returns undefined while nothing has gone wrong with the votes, because the story and the table then say it all. */
 export function explainBallots(
-  subject: Subject,
+  subject: WatchedTransaction,
   leader: Leader | undefined,
   votes: Votes,
   moment: Moment,
@@ -68,7 +68,7 @@ export function explainBallots(
 }
 
 /** The votes have their chance until a ballot times out. */
-function explainVoting(subject: Subject, votes: Votes, nameOf: NameOf): Line {
+function explainVoting(subject: WatchedTransaction, votes: Votes, nameOf: NameOf): ReasoningLine {
   const unstored = votes.listUnstored();
   if (unstored.length > 0 && listNotes(subject, 'ballot').length === 0)
     return say('Votes go to the acceptors', 'active');
@@ -79,7 +79,7 @@ function explainVoting(subject: Subject, votes: Votes, nameOf: NameOf): Line {
   );
 }
 
-function explainWait(leader: Leader | undefined, nameOf: NameOf): Line {
+function explainWait(leader: Leader | undefined, nameOf: NameOf): ReasoningLine {
   if (!leader?.led) return say('The leader crashed, and no server has taken over', 'warning');
   const name = nameOf(leader.node);
   return say(
@@ -88,7 +88,11 @@ function explainWait(leader: Leader | undefined, nameOf: NameOf): Line {
   );
 }
 
-function explainOutcome({ transaction, decision, instances }: NoteNamed<'chosen'>, votes: Votes, nameOf: NameOf): Line {
+function explainOutcome(
+  { transaction, decision, instances }: NoteNamed<'chosen'>,
+  votes: Votes,
+  nameOf: NameOf,
+): ReasoningLine {
   if (decision === 'commit') {
     const silent = instances.filter((manager) => !votes.hasCast(manager, 'prepared'));
     return silent.length === 0

@@ -1,6 +1,6 @@
 /** Shows the acceptors above the resource managers, beside a table of the votes that each acceptor holds. */
 import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
-import type { NetworkView, Tally, TableRow } from '../../../../shared/contract/simulation/views/network.ts';
+import type { NetworkView, VoteTally, TableRow } from '../../../../shared/contract/simulation/views/network.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { majority } from '../paxos/model/ballots.ts';
 import type { PaxosCommitMessage } from './model/messages.ts';
@@ -13,7 +13,7 @@ import {
   findSubject,
   listNotes,
   listOverlapping,
-  type Subject,
+  type WatchedTransaction,
 } from '../atomic-commitment/subject.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { buildNetworkView, remark, buildTally, type NodeLook } from '../../kit/views/network.ts';
@@ -92,7 +92,7 @@ export function drawPaxosCommitNetwork(moment: Moment): NetworkView {
 }
 
 /** A sentence stays for a while, so it may tell another transaction than the table's. These rows say how those stand. */
-function drawOverlapping(subject: Subject, moment: Moment): TableRow[] {
+function drawOverlapping(subject: WatchedTransaction, moment: Moment): TableRow[] {
   return listOverlapping(moment, subject)
     .slice(0, MAX_OVERLAPPING)
     .flatMap((transaction) => findSubject(moment, transaction) ?? [])
@@ -104,7 +104,7 @@ function drawOverlapping(subject: Subject, moment: Moment): TableRow[] {
 }
 
 /** In phase 1, a leader counts promises. In phase 2, it counts the votes that it knows to be chosen. */
-function tallyAnswers({ promises, votes, participants }: NonNullable<Leader['led']>, servers: number): Tally {
+function tallyAnswers({ promises, votes, participants }: NonNullable<Leader['led']>, servers: number): VoteTally {
   if (promises)
     return buildTally(promises.from.length, servers, majority(servers), counted(promises.from.length, 'promise'));
   const chosen = votes.filter(({ acceptors }) => acceptors.length >= majority(servers));

@@ -1,11 +1,11 @@
 /** Tells a transaction of Paxos Commit: how the votes reach the acceptors, and how a leader learns what they store. */
 import type { PaxosCommitMessage } from './model/messages.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
-import { listNotes, type Subject } from '../atomic-commitment/subject.ts';
+import { listNotes, type WatchedTransaction } from '../atomic-commitment/subject.ts';
 import type { NameOf, PicturedMoment } from '../../kit/definition.ts';
 import type { Noted } from '../../kit/notes.ts';
 import { arrivedBefore, recordMessages, withoutLate, type Sent } from '../../kit/views/sent-messages.ts';
-import { nameSenders, type Story, type StoryStep } from '../../kit/views/story.ts';
+import { nameSenders, type OperationStory, type StoryStep } from '../../kit/views/story.ts';
 import { VOTES, type NoteNamed } from './votes.ts';
 
 type ListOwn = <const Type extends PaxosCommitMessage['type']>(
@@ -14,7 +14,10 @@ type ListOwn = <const Type extends PaxosCommitMessage['type']>(
 
 const listSent = recordMessages<PaxosCommitMessage>(() => true);
 
-export function tellPaxosCommit(subject: Subject, moment: PicturedMoment<PaxosCommitMessage>): Story {
+export function tellPaxosCommit(
+  subject: WatchedTransaction,
+  moment: PicturedMoment<PaxosCommitMessage>,
+): OperationStory {
   const { transaction, coordinator, began } = subject;
   const { nameOf } = moment;
   const sent = listSent(moment, began).filter(({ message }) => message.transaction === transaction);
@@ -59,7 +62,7 @@ export function tellPaxosCommit(subject: Subject, moment: PicturedMoment<PaxosCo
 }
 
 /** The ballot that has begun or decided last. It is undefined for ballot 0, in which the participants vote. */
-function findToldBallot(subject: Subject): Noted<NoteNamed<'ballot'>> | undefined {
+function findToldBallot(subject: WatchedTransaction): Noted<NoteNamed<'ballot'>> | undefined {
   const ballots = listNotes<NoteNamed<'ballot'>>(subject, 'ballot');
   const outcome = listNotes<NoteNamed<'chosen'>>(subject, 'chosen').at(-1);
   const latest = ballots.at(-1);

@@ -4,7 +4,7 @@ import { groupBy } from '../../../../shared/util/group-by.ts';
 import type { Accepted, Value } from './model/ballots.ts';
 import type { PaxosCommitNote } from './model/messages.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
-import { listNotes, type Subject } from '../atomic-commitment/subject.ts';
+import { listNotes, type WatchedTransaction } from '../atomic-commitment/subject.ts';
 import { remark } from '../../kit/views/network.ts';
 
 export type NoteNamed<Name> = Extract<PaxosCommitNote, { readonly note: Name }>;
@@ -18,10 +18,10 @@ export function drawVote(value: Value | undefined): Cell | null {
 /** What has been proposed and accepted for one transaction. */
 export class Votes {
   private readonly accepted: readonly (Accepted & { readonly acceptor: NodeId })[];
-  private readonly subject: Subject | undefined;
+  private readonly subject: WatchedTransaction | undefined;
   private readonly majority: number;
 
-  constructor(subject: Subject | undefined, majority: number) {
+  constructor(subject: WatchedTransaction | undefined, majority: number) {
     this.subject = subject;
     this.majority = majority;
     this.accepted = (subject ? listNotes<NoteNamed<'accepted'>>(subject, 'accepted') : []).flatMap(({ node, note }) =>

@@ -4,7 +4,7 @@ import { majority, type Proposal } from './model/ballots.ts';
 import type { PaxosMessage, Promised } from './model/messages.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
-import { check, remark, say, type Line, type Reasoning, type Statement } from '../../kit/views/network.ts';
+import { check, remark, say, type ReasoningLine, type Reasoning, type PlainLine } from '../../kit/views/network.ts';
 import { hueOfValue, named, listNotesNamed, findProposal, findProposer, type NoteOf } from './ballots.ts';
 import { paxosFlaw } from './parameters.ts';
 
@@ -62,13 +62,13 @@ function drawCases(
   dropped: string | undefined,
   { proposal, source, acceptors }: Adoption,
   moment: Moment,
-): Line[] {
+): ReasoningLine[] {
   const reported = reportsBy(acceptors, proposal.promises);
   const known = reported.filter((each) => each?.ballot === source.ballot).length;
   const needs = majority(acceptors.length);
   if (known >= needs) return [say(`A majority reports that same ballot, so ${source.value} is chosen`)];
   if (known + reported.filter((each) => each === undefined).length < needs) return [];
-  const drawCase = (name: string, guess: Cell, verdict: Statement): Strip[] => [
+  const drawCase = (name: string, guess: Cell, verdict: PlainLine): Strip[] => [
     {
       name,
       cells: reported.map((each) =>
@@ -93,7 +93,7 @@ function drawCases(
 }
 
 /** A lower report can't be chosen, if a majority promised the higher ballot without having accepted that report. */
-function ruleOut(rival: Proposal, { source, acceptors }: Adoption, moment: Moment): Line[] | undefined {
+function ruleOut(rival: Proposal, { source, acceptors }: Adoption, moment: Moment): ReasoningLine[] | undefined {
   const promises = findProposal(source.ballot, moment)?.promises;
   // The argument rests on acceptors that keep their promises.
   if (!promises || paxosFlaw(moment.values)) return undefined;

@@ -5,14 +5,14 @@ import type { EventId } from '../../../../engine/sim/trace.ts';
 import type { Noted } from '../../kit/notes.ts';
 
 /** A proposal, with the acceptance that completed its majority. */
-export interface Choice extends Proposal {
+export interface ChosenProposal extends Proposal {
   readonly event: EventId;
 }
 
 /** The first ballot in which a majority accepted each value. Acceptors may have moved on since, or lost their disks. */
-export function findChoices(notes: readonly Noted<PaxosNote>[], quorum: number): readonly Choice[] {
+export function findChoices(notes: readonly Noted<PaxosNote>[], quorum: number): readonly ChosenProposal[] {
   const voters = new Map<string, Set<number>>();
-  const choices: Choice[] = [];
+  const choices: ChosenProposal[] = [];
   for (const { node, note, event } of notes) {
     if (note.note !== 'accepted' || choices.some(({ value }) => value === note.value)) continue;
     const key = `${note.ballot} ${note.value}`;

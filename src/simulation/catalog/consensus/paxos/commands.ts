@@ -3,7 +3,7 @@ import type { CommandFormView } from '../../../../shared/contract/simulation/sim
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { rolesByName } from './model/ensemble.ts';
 import type { PaxosMessage } from './model/messages.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { System } from '../../../../engine/sim/system.ts';
 
@@ -12,7 +12,7 @@ export const VALUES = ['x', 'y', 'z', 'u', 'v'] as const;
 
 type Nodes = Pick<System<PaxosMessage>, 'nodes'>;
 
-export function commandForm(node: NodeId, { nodes }: Nodes, told: readonly Command[]): CommandFormView | undefined {
+export function commandForm(node: NodeId, { nodes }: Nodes, told: readonly NodeCommand[]): CommandFormView | undefined {
   if (!rolesByName(nodes[node]?.name ?? '').roles.includes('proposer')) return undefined;
   return {
     verb: 'Propose',
@@ -25,7 +25,7 @@ export function commandForm(node: NodeId, { nodes }: Nodes, told: readonly Comma
  * Checks the value that a proposer is told to propose.
  * @throws UserError if it isn't a single word, or if the proposer already has a value
  */
-export function checkCommand({ node, command }: Command, { nodes }: Nodes, told: readonly Command[]): void {
+export function checkCommand({ node, command }: NodeCommand, { nodes }: Nodes, told: readonly NodeCommand[]): void {
   if (!/^\S{1,20}$/.test(command))
     throw new UserError(`A value is one word of at most 20 characters, such as x; not "${command}".`);
   const first = told.find((before) => before.node === node);

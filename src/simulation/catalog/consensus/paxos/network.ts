@@ -17,8 +17,8 @@ import type { PicturedMoment } from '../../kit/definition.ts';
 import { arrivalAt, notesOfStep, notesUntil, type Noted } from '../../kit/notes.ts';
 import { buildNetworkView, remark, buildTally, type NodeLook } from '../../kit/views/network.ts';
 import { hueOfValue, named } from './ballots.ts';
-import { findChoices, type Choice } from './choices.ts';
-import { stateOf, type NodeState } from './node-state.ts';
+import { findChoices, type ChosenProposal } from './choices.ts';
+import { stateOf, type PaxosNodeState } from './node-state.ts';
 import { findRefusal } from './overtaking.ts';
 import { findQuorums } from './quorums.ts';
 import { explainPaxos } from './reasoning.ts';
@@ -91,7 +91,7 @@ function isDoomed(message: PaxosMessage, receiver: Node<PaxosMessage>, notes: No
 }
 
 function describeProposer(
-  { proposer, used }: NodeState,
+  { proposer, used }: PaxosNodeState,
   id: NodeId,
   notes: Notes,
   acceptors: number,
@@ -140,13 +140,13 @@ function describeAcceptor(acceptor: AcceptorRecord | 'damaged', moment: Moment):
   };
 }
 
-function describeLearner({ learner }: NodeState): Partial<NodeLook> {
+function describeLearner({ learner }: PaxosNodeState): Partial<NodeLook> {
   return { fields: [{ label: 'learned', cell: learner?.learned ? remark(learner.learned.value, 'good') : null }] };
 }
 
 function drawBallotTable(
   notes: Notes,
-  choices: readonly Choice[],
+  choices: readonly ChosenProposal[],
   acceptors: readonly NodeId[],
   reports: readonly Promised[],
   moment: Moment,
@@ -208,7 +208,7 @@ function drawAnswer(ballot: number, notes: readonly PaxosNote[], moment: Moment)
   return { ...remark('promised'), hue: ballot, isOpen: true, footnote };
 }
 
-function judgeBallot(ballot: number, choices: readonly Choice[]): Remark | undefined {
+function judgeBallot(ballot: number, choices: readonly ChosenProposal[]): Remark | undefined {
   const choice = choices.find((each) => each.ballot === ballot);
   if (!choice) return undefined;
   return choice === choices[0]

@@ -14,7 +14,7 @@ interface Memory {
   readonly learner?: LearnerState;
 }
 
-export interface NodeState extends Memory {
+export interface PaxosNodeState extends Memory {
   readonly isUp: boolean;
   /** The disk of an acceptor. */
   readonly acceptor?: OnDisk<AcceptorRecord>;
@@ -22,7 +22,7 @@ export interface NodeState extends Memory {
   readonly used?: OnDisk<ProposerRecord>;
 }
 
-export function stateOf(node: Node<unknown>): NodeState {
+export function stateOf(node: Node<unknown>): PaxosNodeState {
   const { name, life } = node;
   const { proposer, learner } = (life?.capture?.() ?? {}) as Memory;
   const used = recordIn<ProposerRecord>(node, PROPOSER_CELL);

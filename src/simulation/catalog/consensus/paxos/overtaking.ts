@@ -1,5 +1,5 @@
 /** The close-up of a higher ballot that overtakes a lower one at an acceptor. */
-import type { Cell, Link } from '../../../../shared/contract/simulation/views/network.ts';
+import type { Cell, CellLink } from '../../../../shared/contract/simulation/views/network.ts';
 import type { PaxosMessage, PaxosNote } from './model/messages.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { arrivalAt, notesOfStep, notesUntil, type Noted } from '../../kit/notes.ts';
@@ -8,10 +8,10 @@ import { listNotesNamed, findProposal, findProposer, type NoteOf } from './ballo
 
 type Moment = PicturedMoment<PaxosMessage>;
 
-export type Refusal = Noted<NoteOf<'refused'>>;
+export type RefusalNote = Noted<NoteOf<'refused'>>;
 
 /** The refusal that an acceptor makes in this step, or that makes a proposer give up. */
-export function findRefusal(moment: Moment): Refusal | undefined {
+export function findRefusal(moment: Moment): RefusalNote | undefined {
   const { refused, abandons } = notesOfStep<PaxosNote>(moment);
   if (!refused && !abandons) return undefined;
   const { trace, step } = moment;
@@ -27,7 +27,7 @@ export function findRefusal(moment: Moment): Refusal | undefined {
 }
 
 /** A sequence diagram of two ballots that race to one acceptor. */
-export function drawOvertaking({ node: acceptor, event: refusedAt, note }: Refusal, moment: Moment): Reasoning {
+export function drawOvertaking({ node: acceptor, event: refusedAt, note }: RefusalNote, moment: Moment): Reasoning {
   const { ballot: low, promised: high, request, rival } = note;
   const { nameOf } = moment;
   const [slow, fast, name] = [nameOf(findProposer(low, moment)), nameOf(findProposer(high, moment)), nameOf(acceptor)];
@@ -42,7 +42,7 @@ export function drawOvertaking({ node: acceptor, event: refusedAt, note }: Refus
   const cutsIn = request === 'accept' && firstAnswerIn(low) === 'promised';
   const first = <Each>(each: Each): Each[] => (cutsIn ? [each] : []);
   const cell = (text: string, ballot: number): Cell => ({ ...remark(text), hue: ballot });
-  const arrow: Link = { sign: 'down', ...remark(`#${low}`) };
+  const arrow: CellLink = { sign: 'down', ...remark(`#${low}`) };
   // An acceptor that missed the higher ballot's first phase is bound by its second.
   const [winner, answer] = firstAnswerIn(high) === 'promised' ? ['prepare', 'promise'] : ['accept', 'accepted'];
   const story = !rival

@@ -5,10 +5,10 @@ import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { notesUntil } from '../../kit/notes.ts';
 import { hueOfValue, listNotesNamed } from './ballots.ts';
-import type { Choice } from './choices.ts';
+import type { ChosenProposal } from './choices.ts';
 
 export function findQuorums(
-  choice: Choice | undefined,
+  choice: ChosenProposal | undefined,
   needs: number,
   moment: PicturedMoment<PaxosMessage>,
 ): (Quorum | null)[] {

@@ -8,7 +8,7 @@ import { check, say, type Reasoning } from '../../kit/views/network.ts';
 import { citeBrokenRule } from '../raft/broken-rule.ts';
 import { drawAdoption } from './adoption.ts';
 import { findHighestPromise, findHighestReport, named, listNotesNamed, type NoteOf } from './ballots.ts';
-import type { Choice } from './choices.ts';
+import type { ChosenProposal } from './choices.ts';
 import { stateOf } from './node-state.ts';
 import { drawOvertaking, findRefusal } from './overtaking.ts';
 import { paxosFlaw } from './parameters.ts';
@@ -20,7 +20,7 @@ const MAX_PREEMPTIONS = 3;
 export function explainPaxos(
   moment: Moment,
   acceptors: readonly NodeId[],
-  choices: readonly Choice[],
+  choices: readonly ChosenProposal[],
 ): Reasoning | undefined {
   const refusal = findRefusal(moment);
   if (refusal) return drawOvertaking(refusal, moment);

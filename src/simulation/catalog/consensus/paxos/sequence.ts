@@ -8,10 +8,10 @@ import type { PicturedMoment } from '../../kit/definition.ts';
 import { notesUntil } from '../../kit/notes.ts';
 import { DOWN } from '../../kit/views/sequence-faults.ts';
 import { numberedCaption } from '../../kit/views/sequence-folding.ts';
-import { buildSequenceView, type Caption, type Occasion, type Wording } from '../../kit/views/sequence.ts';
+import { buildSequenceView, type Caption, type Occasion, type CaptionOrText } from '../../kit/views/sequence.ts';
 import { findHighestPromise } from './ballots.ts';
-import { findChoices, type Choice } from './choices.ts';
-import { stateOf, type NodeState } from './node-state.ts';
+import { findChoices, type ChosenProposal } from './choices.ts';
+import { stateOf, type PaxosNodeState } from './node-state.ts';
 
 const BACKS_OFF: Caption = { text: 'backs off', tone: 'warning', state: 'waiting' };
 
@@ -61,7 +61,7 @@ export function drawPaxosSequence(moment: PicturedMoment<PaxosMessage>): Sequenc
   });
 }
 
-function remarkOnChoice(choices: readonly Choice[], { event }: Occasion): Remark | undefined {
+function remarkOnChoice(choices: readonly ChosenProposal[], { event }: Occasion): Remark | undefined {
   const choice = choices.find((each) => each.event === event);
   const [first] = choices;
   if (!choice || !first) return undefined;
@@ -70,7 +70,10 @@ function remarkOnChoice(choices: readonly Choice[], { event }: Occasion): Remark
     : { text: `✗ Two values are chosen: ${first.value} and ${choice.value}`, tone: 'bad' };
 }
 
-function describeStatus({ acceptor, proposer, learner, used }: NodeState, choices: readonly Choice[]): Wording {
+function describeStatus(
+  { acceptor, proposer, learner, used }: PaxosNodeState,
+  choices: readonly ChosenProposal[],
+): CaptionOrText {
   if (acceptor === 'damaged') return { text: 'damaged', tone: 'bad' };
   if (acceptor?.accepted) {
     const { ballot, value } = acceptor.accepted;

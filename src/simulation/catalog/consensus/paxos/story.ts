@@ -6,7 +6,13 @@ import { groupBy } from '../../../../shared/util/group-by.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { findCrash, notesUntil, type Noted } from '../../kit/notes.ts';
 import { arrivedBefore, recordMessages, withoutLate, type Sent } from '../../kit/views/sent-messages.ts';
-import { nameReceivers, nameSenders, tellMajority, type Story, type StoryStep } from '../../kit/views/story.ts';
+import {
+  nameReceivers,
+  nameSenders,
+  tellMajority,
+  type OperationStory,
+  type StoryStep,
+} from '../../kit/views/story.ts';
 import { listNotesNamed, named, type NoteOf } from './ballots.ts';
 
 type Moment = PicturedMoment<PaxosMessage>;
@@ -17,7 +23,7 @@ const TURNING_POINTS: ReadonlySet<PaxosNote['note']> = new Set(['prepares', 'pro
 
 const listSent = recordMessages<PaxosMessage>(({ type }) => type !== 'inquiry');
 
-export function tellBallot(acceptors: number, moment: Moment): Story | undefined {
+export function tellBallot(acceptors: number, moment: Moment): OperationStory | undefined {
   const { nameOf } = moment;
   const latest = notesUntil<PaxosNote>(moment).findLast(({ note }) => TURNING_POINTS.has(note.note))?.note;
   if (!latest || !('ballot' in latest)) return undefined;

@@ -8,7 +8,7 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { NameOf, NodeDescription } from '../../kit/definition.ts';
 import { fieldsFrom, NOT_STARTED, rowsOf } from '../../kit/fields.ts';
-import { stateOf, type NodeState, type OnDisk } from './node-state.ts';
+import { stateOf, type PaxosNodeState, type OnDisk } from './node-state.ts';
 
 /** Formats a proposal, as in `x in ballot 1`. */
 export const formatProposal = ({ ballot, value }: Proposal): string => `${value} in ballot ${ballot}`;
@@ -103,7 +103,7 @@ export function describePaxosNode(node: Node<PaxosMessage>, nameOf: NameOf): Nod
 }
 
 /** A node with several roles is called a proposer while it is busy with a ballot. */
-function titleOf({ proposer, acceptor, learner }: NodeState): Pick<NodeDescription, 'role' | 'badge'> {
+function titleOf({ proposer, acceptor, learner }: PaxosNodeState): Pick<NodeDescription, 'role' | 'badge'> {
   const isOne = [proposer, acceptor, learner].filter(Boolean).length === 1;
   if (proposer && (isOne || isBusy(proposer))) return { role: 'proposer', badge: 'P' };
   if (!isOne) return { role: 'every role', badge: 'S' };
@@ -114,7 +114,7 @@ function isBusy({ phase }: ProposerState): boolean {
   return phase !== 'idle' && phase !== 'done';
 }
 
-function summaryOf({ proposer, acceptor, learner }: NodeState): string {
+function summaryOf({ proposer, acceptor, learner }: PaxosNodeState): string {
   if (learner?.learned) return `learned ${learner.learned.value}`;
   if (proposer && (isBusy(proposer) || !acceptor)) return summaryOfProposer(proposer);
   if (acceptor) return summaryOfAcceptor(acceptor);
@@ -144,7 +144,7 @@ function summaryOfAcceptor(acceptor: OnDisk<AcceptorRecord>): string {
   return accepted ? `promised ${promised}, accepted ${accepted.value}` : `promised ${promised}`;
 }
 
-function summaryOfDisk({ acceptor, used }: NodeState): string {
+function summaryOfDisk({ acceptor, used }: PaxosNodeState): string {
   if (acceptor) return summaryOfAcceptor(acceptor);
   if (!used) return 'nothing';
   return used === 'damaged' ? 'record damaged' : `${used.value}, ballot ${used.ballot}`;

@@ -6,7 +6,7 @@ import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { Noted } from '../../kit/notes.ts';
 
 /** A client's request. `start` and `end` are event IDs, and `end` is infinity until the request is answered. */
-export interface Call {
+export interface ClientCall {
   readonly client: NodeId;
   readonly command: KeyValueCommand;
   readonly start: number;
@@ -15,8 +15,8 @@ export interface Call {
 }
 
 /** Lists all requests, in the order in which they began. */
-export function listCalls(notes: readonly Noted<RaftNote | MultiPaxosNote>[]): readonly Call[] {
-  const calls: Call[] = [];
+export function listCalls(notes: readonly Noted<RaftNote | MultiPaxosNote>[]): readonly ClientCall[] {
+  const calls: ClientCall[] = [];
   for (const { event, node, note } of notes) {
     if ((note.note !== 'invoked' && note.note !== 'completed') || !isKeyValue(note.command)) continue;
     if (note.note === 'invoked') calls.push({ client: node, command: note.command, start: event, end: Infinity });
@@ -32,7 +32,7 @@ export function listCalls(notes: readonly Noted<RaftNote | MultiPaxosNote>[]): r
  * Whether a read missed the latest write. If that write overlaps the read or another write, the order is unknown, and
  * the read doesn't count as stale.
  */
-export function isStale(read: Call, all: readonly Call[]): boolean {
+export function isStale(read: ClientCall, all: readonly ClientCall[]): boolean {
   if (read.command.op !== 'get') return false;
   const writes = all.filter(
     ({ command: { op, key }, start }) => op !== 'get' && key === read.command.key && start < read.end,
@@ -43,6 +43,6 @@ export function isStale(read: Call, all: readonly Call[]): boolean {
 }
 
 /** Whether the answer that a client got in an event is a stale read. */
-export function isStaleAnswer(event: number, calls: readonly Call[]): boolean {
+export function isStaleAnswer(event: number, calls: readonly ClientCall[]): boolean {
   return calls.some((call) => call.end === event && isStale(call, calls));
 }

@@ -1,5 +1,5 @@
 /** Counts votes and copies. A tally, a card and a table that show the same count all take it from here. */
-import type { Tally } from '../../../../shared/contract/simulation/views/network.ts';
+import type { VoteTally } from '../../../../shared/contract/simulation/views/network.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import type { Index, RaftMessage, RaftNote } from './model/messages.ts';
@@ -53,14 +53,14 @@ export function findWaitingEntry({ membership, replication, state, log }: RaftSe
 }
 
 /** Draws a count as a tally. Returns undefined for a joint configuration, which has no single majority. */
-export function drawTally({ servers, configuration }: Count, noun: string, plural?: string): Tally | undefined {
+export function drawTally({ servers, configuration }: Count, noun: string, plural?: string): VoteTally | undefined {
   if (isJoint(configuration)) return undefined;
   const { length } = membersOf(configuration);
   return buildTally(servers.length, length, majority(length), counted(servers.length, noun, plural));
 }
 
 /** The tally of an entry that is on a majority, but isn't committed by that because it's from an earlier term. */
-export function withholdTick(tally: Tally): Tally {
+export function withholdTick(tally: VoteTally): VoteTally {
   return { ...tally, isWithheld: true, text: `${counted(tally.yes, 'copy', 'copies')}, old term` };
 }
 

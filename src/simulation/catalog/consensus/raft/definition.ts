@@ -7,7 +7,7 @@ import { RAFT_PROPERTIES, RaftSafety } from './model/safety.ts';
 import { flawedServer } from './model/flaws.ts';
 import { renameRaftCommand, withoutRaftNode } from './model/shrinking.ts';
 import { raftSystem } from './model/system.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { System } from '../../../../engine/sim/system.ts';
 import { SECOND, type Micros } from '../../../../engine/sim/time.ts';
@@ -106,7 +106,7 @@ function removeNode(values: Values, node: NodeId): Values | undefined {
   );
 }
 
-function checkCommand({ command }: Command, { nodes }: System<RaftMessage>): void {
+function checkCommand({ command }: NodeCommand, { nodes }: System<RaftMessage>): void {
   const servers = nodes.filter(({ kind }) => kind === 'server').length;
   const unknown = serversOf(parseCommand(command)).find((server) => server >= servers);
   if (unknown !== undefined)

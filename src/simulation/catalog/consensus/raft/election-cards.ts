@@ -11,7 +11,7 @@ import type { PicturedMoment } from '../../kit/definition.ts';
 import { arrivalAt, notesOfStep } from '../../kit/notes.ts';
 import { reachOf } from '../../kit/quorum-reach.ts';
 import { nodeConditions } from '../../kit/stuck.ts';
-import { check, say, type Check, type Line, type Reasoning } from '../../kit/views/network.ts';
+import { check, say, type CheckedLine, type ReasoningLine, type Reasoning } from '../../kit/views/network.ts';
 import { citeBrokenRule } from './broken-rule.ts';
 import { countVotes, formatShare } from './counts.ts';
 import { isInService, isStaleLeader, latestElection, findLeader, votesCastBy, type RunningServer } from './history.ts';
@@ -133,7 +133,7 @@ export function explainPreVote(voter: RunningServer, vote: Note<'pre-vote'>, mom
   };
 }
 
-export function checkTerm(theirs: Term, own: Term): Check {
+export function checkTerm(theirs: Term, own: Term): CheckedLine {
   return check(
     theirs >= own,
     `Term ${theirs} is the latest that it knows`,
@@ -141,7 +141,7 @@ export function checkTerm(theirs: Term, own: Term): Check {
   );
 }
 
-function checkLeader({ leaderEvidence }: VoteDecision): Check {
+function checkLeader({ leaderEvidence }: VoteDecision): CheckedLine {
   const evidence = {
     leads: 'It is the leader itself',
     heard: 'It has just heard from a leader',
@@ -150,7 +150,7 @@ function checkLeader({ leaderEvidence }: VoteDecision): Check {
   return check(leaderEvidence === null, 'It hasn’t heard from a leader lately', evidence[leaderEvidence ?? 'heard']);
 }
 
-function checkLog({ candidate, candidateLog: theirs, voterLog: own }: VoteDecision, { nameOf }: Moment): Check {
+function checkLog({ candidate, candidateLog: theirs, voterLog: own }: VoteDecision, { nameOf }: Moment): CheckedLine {
   const name = nameOf(candidate);
   return check(
     isUpToDate(theirs, own),
@@ -164,7 +164,7 @@ function checkLog({ candidate, candidateLog: theirs, voterLog: own }: VoteDecisi
 export function explainRecovery({ id }: RunningServer, recovered: Note<'recovered'>, moment: Moment): Reasoning {
   const { term, votedFor, entries, snapshot } = recovered;
   const latest = [...votesCastBy(id, moment)].filter(([each]) => each >= term).sort(([one], [other]) => other - one)[0];
-  const lines: Line[] = [say(`It finds term ${term}, and ${counted(entries, 'log entry', 'log entries')}`)];
+  const lines: ReasoningLine[] = [say(`It finds term ${term}, and ${counted(entries, 'log entry', 'log entries')}`)];
   if (latest) {
     const [voteTerm, candidates] = latest;
     const candidate = candidates.at(-1)!;

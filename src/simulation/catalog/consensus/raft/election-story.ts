@@ -2,13 +2,13 @@
 import type { RaftMessage, VoteReason } from './model/messages.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import { arrivedBefore, findArrival, withoutLate, type Sent } from '../../kit/views/sent-messages.ts';
-import { nameSenders, type Story, type StoryStep } from '../../kit/views/story.ts';
+import { nameSenders, type OperationStory, type StoryStep } from '../../kit/views/story.ts';
 import {
   countMajority,
   findRetreat,
   listNotes,
   listSent,
-  type Moment,
+  type RaftMoment,
   type NotedAs,
   type Notes,
 } from './story-facts.ts';
@@ -25,7 +25,7 @@ interface Campaign {
   readonly hasWon: boolean;
 }
 
-export function tellElection(candidate: NodeId, notes: Notes, moment: Moment): Story | undefined {
+export function tellElection(candidate: NodeId, notes: Notes, moment: RaftMoment): OperationStory | undefined {
   const { nameOf } = moment;
   const starts = listNotes(notes, 'election', 'pre-election');
   const start = starts.findLast(({ node }) => node === candidate);
@@ -51,8 +51,8 @@ export function tellElection(candidate: NodeId, notes: Notes, moment: Moment): S
 /** A leader that learns of a higher term from a reply. No election shows that, because its requests never arrived. */
 export function tellDeposal(
   { node, event, note }: NotedAs<'stepped-down'>,
-  { trace, nameOf }: Moment,
-): Story | undefined {
+  { trace, nameOf }: RaftMoment,
+): OperationStory | undefined {
   const reply = findArrival<RaftMessage>(trace, event);
   if (note.was !== 'leader' || reply?.message.type !== 'AppendEntriesReply') return undefined;
   return {
@@ -72,7 +72,7 @@ export function tellDeposal(
  * Another server's attempt since the last victory. Its refusals explain why that server isn't the leader. In the same
  * term its votes count too, because it may yet win.
  */
-function tellRival(start: Start, term: number, notes: Notes, moment: Moment): StoryStep[] {
+function tellRival(start: Start, term: number, notes: Notes, moment: RaftMoment): StoryStep[] {
   const before = listNotes(notes, 'election', 'leader').findLast(({ event }) => event < start.event);
   if (before?.note.note !== 'election' || before.node === start.node) return [];
   const rival = { ...before, note: before.note };
@@ -87,7 +87,7 @@ function tellRival(start: Start, term: number, notes: Notes, moment: Moment): St
   ];
 }
 
-function readCampaign({ node: candidate, event, note }: Start, notes: Notes, moment: Moment): Campaign {
+function readCampaign({ node: candidate, event, note }: Start, notes: Notes, moment: RaftMoment): Campaign {
   const isPreVote = note.note === 'pre-election';
   const term = isPreVote ? note.nextTerm : note.term;
   const retreat = findRetreat(candidate, event, notes, moment);
@@ -112,7 +112,7 @@ function readCampaign({ node: candidate, event, note }: Start, notes: Notes, mom
   return { term, requests, grants, refusals, voters, hasWon: victory !== undefined };
 }
 
-function tellRequests({ node, note }: Start, { term, requests }: Campaign, { nameOf }: Moment): StoryStep {
+function tellRequests({ node, note }: Start, { term, requests }: Campaign, { nameOf }: RaftMoment): StoryStep {
   const name = nameOf(node);
   const isPreVote = note.note === 'pre-election';
   const hasTimedOut = isPreVote || note.why === 'timeout' || note.why === 'retry';
@@ -123,12 +123,12 @@ function tellRequests({ node, note }: Start, { term, requests }: Campaign, { nam
   };
 }
 
-function tellGrants({ node, note }: Start, { grants }: Campaign, { nameOf }: Moment): StoryStep {
+function tellGrants({ node, note }: Start, { grants }: Campaign, { nameOf }: RaftMoment): StoryStep {
   const deed = note.note === 'pre-election' ? 'granted a pre-vote to' : 'voted for';
   return { text: `${nameSenders(grants, nameOf)} ${deed} ${nameOf(node)}`, tone: 'good', messages: grants };
 }
 
-function tellRefusals({ node }: Start, { refusals }: Campaign, notes: Notes, { nameOf }: Moment): StoryStep {
+function tellRefusals({ node }: Start, { refusals }: Campaign, notes: Notes, { nameOf }: RaftMoment): StoryStep {
   const decisions = listNotes(notes, 'vote', 'pre-vote');
   const reasons = new Set(
     refusals.map(

@@ -10,12 +10,12 @@ import { isUpToDate } from './model/votes.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { RunMoment, Values } from '../../kit/definition.ts';
-import type { Condition } from '../../kit/quorum-reach.ts';
+import type { NodeCondition } from '../../kit/quorum-reach.ts';
 import { raftFlaw, raftParameters } from './parameters.ts';
 
 export interface Elector {
   readonly id: NodeId;
-  readonly condition: Condition;
+  readonly condition: NodeCondition;
   readonly inForce: PlacedConfiguration;
   readonly mayStand: boolean;
   /** The server's last entry; term 0 and index 0 if the log can't be read. */

@@ -1,5 +1,5 @@
 /** Close-ups of a log repair: the leader's log above the follower's, as they're compared and made equal. */
-import type { Cell, Link, Strip } from '../../../../shared/contract/simulation/views/network.ts';
+import type { Cell, CellLink, Strip } from '../../../../shared/contract/simulation/views/network.ts';
 import type { AppendEntries, AppendEntriesReply, RaftMessage } from './model/messages.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { Envelope } from '../../../../engine/sim/trace.ts';
@@ -18,10 +18,10 @@ type Server = Node<RaftMessage>;
 const MAX_COLUMNS = 4;
 const MAX_NAMES = 3;
 
-const TO_CHECK: Link = { sign: 'unknown', ...remark('check', 'active') };
+const TO_CHECK: CellLink = { sign: 'unknown', ...remark('check', 'active') };
 
 /** @param own the term of the follower's entry, and `leaders` that of the leader's; undefined where a log has none */
-function compareTerms(own: number | undefined, leaders: number | undefined): Link {
+function compareTerms(own: number | undefined, leaders: number | undefined): CellLink {
   const difference = own === undefined ? 'missing' : leaders === undefined ? 'extra' : 'differs';
   return { sign: own === leaders ? 'equal' : 'unequal', ...check(own === leaders, 'match', difference) };
 }
@@ -57,7 +57,7 @@ function sketchLogs(leader: Server, follower: Server, checked: number, moment: M
     columns: indexes.map((index) => `entry ${index}`),
     isFollowerAbove,
     /** The two logs keep the order that they have in the table, with the links between them. */
-    drawBoth(linkAt: (index: number) => Link | false, cellAt = (cell: Cell | null, _: number) => cell): Strip[] {
+    drawBoth(linkAt: (index: number) => CellLink | false, cellAt = (cell: Cell | null, _: number) => cell): Strip[] {
       const links = indexes.map((index) => linkAt(index) || null);
       const [leaders, own] = [
         strip(leader, marked),
@@ -122,7 +122,7 @@ function findReply({ trace, step }: Moment): Envelope<AppendEntriesReply> {
 export function drawBackUp(leader: Server, follower: Server, retry: AppendEntries, moment: Moment): Reasoning {
   const { prevLogIndex: checked, prevLogTerm, entries } = retry;
   const { columns, isFollowerAbove, drawBoth } = sketchLogs(leader, follower, checked, moment);
-  const send: Link = { sign: isFollowerAbove ? 'up' : 'down', ...remark('send', 'active') };
+  const send: CellLink = { sign: isFollowerAbove ? 'up' : 'down', ...remark('send', 'active') };
   return {
     title: `${moment.nameOf(leader.id)} backs up, and tries again`,
     columns,
@@ -153,9 +153,9 @@ export function drawRepair(leader: Server, follower: Server, repair: Repair, mom
   const checked = first - 1;
   const { columns, drawBoth } = sketchLogs(leader, follower, checked, moment, checked + deleted.length);
   const name = nameOf(follower.id);
-  const compareWithLeader = (term: number | undefined, index: number): Link | false =>
+  const compareWithLeader = (term: number | undefined, index: number): CellLink | false =>
     term !== undefined && index > leader.disk.log.start && compareTerms(term, entryAt(leader, index)?.term);
-  const drawBefore = (linkAt: (term: number, index: number) => Link | false, look: Partial<Cell>): Strip[] =>
+  const drawBefore = (linkAt: (term: number, index: number) => CellLink | false, look: Partial<Cell>): Strip[] =>
     drawBoth(
       (index) => {
         const old = deleted[index - first];

@@ -1,6 +1,6 @@
 /** Builds Raft's network view, which shows the servers in a ring, with their timers and votes, beside their logs. */
 import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
-import type { LegendEntry, NetworkView, Tally } from '../../../../shared/contract/simulation/views/network.ts';
+import type { LegendEntry, NetworkView, VoteTally } from '../../../../shared/contract/simulation/views/network.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { RaftClient } from './model/client.ts';
 import type { RaftMessage, RaftNote } from './model/messages.ts';
@@ -132,14 +132,18 @@ function describeServer(node: Node<RaftMessage>, moment: Moment): NodeLook {
   };
 }
 
-function countRefusals({ context, state, elections }: RaftServer, { yes }: Tally, moment: Moment): Partial<Tally> {
+function countRefusals(
+  { context, state, elections }: RaftServer,
+  { yes }: VoteTally,
+  moment: Moment,
+): Partial<VoteTally> {
   const refusers = findRefusals(context.node, state.currentTerm, moment).map(({ from }) => from);
   const no = new Set(refusers.filter((server) => !elections.state.votes.includes(server))).size;
   return no > 0 && state.role === 'candidate' ? { no, text: `${counted(yes, 'vote')}, ${no} refused` } : {};
 }
 
 /** Draws a leader's tally. It counts votes in the step of the victory, and afterward the copies of the newest entry. */
-function drawLeaderTally(leader: RaftServer, moment: Moment): Tally | undefined {
+function drawLeaderTally(leader: RaftServer, moment: Moment): VoteTally | undefined {
   const { leader: won, committed } = actorAt(moment)?.id === leader.context.node ? notesOfStep<RaftNote>(moment) : {};
   if (won) return drawTally(countVotes(leader, won.votes), 'vote');
   const { log, state } = leader;

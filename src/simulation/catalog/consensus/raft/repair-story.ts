@@ -2,11 +2,15 @@
 import type { AppendEntries } from './model/messages.ts';
 import type { EventId } from '../../../../engine/sim/trace.ts';
 import { findArrival, type Sent } from '../../kit/views/sent-messages.ts';
-import type { Story } from '../../kit/views/story.ts';
+import type { OperationStory } from '../../kit/views/story.ts';
 import { describeEntries } from './format.ts';
-import { listNotes, listSent, type Moment, type NotedAs, type Notes } from './story-facts.ts';
+import { listNotes, listSent, type RaftMoment, type NotedAs, type Notes } from './story-facts.ts';
 
-export function tellRepair({ node, event, note }: NotedAs<'appended'>, notes: Notes, moment: Moment): Story {
+export function tellRepair(
+  { node, event, note }: NotedAs<'appended'>,
+  notes: Notes,
+  moment: RaftMoment,
+): OperationStory {
   const { nameOf, trace } = moment;
   const requestOf = (noted: EventId): Sent<AppendEntries> => findArrival(trace, noted)!;
   const append = requestOf(event);

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { Envelope } from '../../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { notesOfStep } from '../../kit/notes.ts';
-import { check, say, type Line, type Reasoning } from '../../kit/views/network.ts';
+import { check, say, type ReasoningLine, type Reasoning } from '../../kit/views/network.ts';
 import { citeBrokenRule } from './broken-rule.ts';
 import { countCopies, findWaitingEntry, formatShare } from './counts.ts';
 import { checkTerm } from './election-cards.ts';
@@ -40,7 +40,7 @@ export function explainAppend(
     if (mismatch) return drawMismatch(leader, follower, request, moment);
     if (repair) return drawRepair(leader, follower, repair, moment);
   }
-  const lines: Line[] = [termCheck];
+  const lines: ReasoningLine[] = [termCheck];
   if (stepDown) lines.push(say(`It steps down, and follows ${nameOf(from)}`, 'active'));
   if (prevLogIndex > 0 && (mismatch || appended))
     lines.push(
@@ -132,7 +132,12 @@ export function explainCopyCount(leader: RunningServer, index: Index, moment: Mo
 }
 
 /** Says who could still overwrite an entry of an earlier term, as in the paper's Figure 8. */
-function explainRisk(leader: RunningServer, index: Index, moment: Moment, isCommittedEarlier: boolean): Line[] {
+function explainRisk(
+  leader: RunningServer,
+  index: Index,
+  moment: Moment,
+  isCommittedEarlier: boolean,
+): ReasoningLine[] {
   const { simulator, nameOf } = moment;
   const electors = listElectors(moment);
   const rival = electors.find((elector) => {

@@ -5,14 +5,14 @@ import type { ClientReply, Entry } from './model/messages.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { EventId } from '../../../../engine/sim/trace.ts';
 import { arrivedBefore, withoutLate, type Sent } from '../../kit/views/sent-messages.ts';
-import { nameReceivers, nameSenders, type Story, type StoryStep } from '../../kit/views/story.ts';
+import { nameReceivers, nameSenders, type OperationStory, type StoryStep } from '../../kit/views/story.ts';
 import { describeRequest, formatResult } from './format.ts';
 import {
   countMajority,
   findRetreat,
   listNotes,
   listSent,
-  type Moment,
+  type RaftMoment,
   type NotedAs,
   type Notes,
 } from './story-facts.ts';
@@ -24,7 +24,12 @@ interface Replication {
   readonly commit: EventId;
 }
 
-export function tellRequest(client: NodeId, serial: number, notes: Notes, moment: Moment): Story | undefined {
+export function tellRequest(
+  client: NodeId,
+  serial: number,
+  notes: Notes,
+  moment: RaftMoment,
+): OperationStory | undefined {
   const { nameOf } = moment;
   const invoked = listNotes(notes, 'invoked').findLast(({ node, note }) => node === client && note.serial === serial);
   if (!invoked) return undefined;
@@ -88,7 +93,7 @@ function tellReplication(
   { node: leader, event, note }: NotedAs<'appended'>,
   retries: number,
   notes: Notes,
-  moment: Moment,
+  moment: RaftMoment,
 ): Replication {
   const { nameOf } = moment;
   const { first: index } = note;
@@ -125,7 +130,7 @@ function tellAnswer(
   answer: Sent<ClientReply>,
   isRead: boolean,
   majority: Majority | undefined,
-  { nameOf }: Moment,
+  { nameOf }: RaftMoment,
 ): StoryStep {
   const result = answer.message.result!;
   const server = nameOf(answer.from);

@@ -9,7 +9,7 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { NameOf, RunMoment } from '../../kit/definition.ts';
 import { inWords } from '../../kit/format.ts';
-import { describeAwaited, outOfNumbers, whyIdle, whyUnanswered, type Asked } from '../../kit/standing.ts';
+import { describeAwaited, outOfNumbers, whyIdle, whyUnanswered, type AskedServer } from '../../kit/standing.ts';
 import { canReachQuorum, reachOf, findSmallestRepairs, type Ensemble } from '../../kit/quorum-reach.ts';
 import { describeRepairs, majorityOf, stuckWithoutQuorum, nodeConditions } from '../../kit/stuck.ts';
 import { findWaitingEntry } from './counts.ts';
@@ -51,7 +51,7 @@ function explainClient(
     : [sentence];
 }
 
-function askedOf(id: NodeId, isRead: boolean, { simulator, nameOf }: Moment): Asked | undefined {
+function askedOf(id: NodeId, isRead: boolean, { simulator, nameOf }: Moment): AskedServer | undefined {
   const { life } = simulator.nodes[id]!;
   if (!(life instanceof RaftServer) || life.state.damage !== null) return undefined;
   const { membership, options, reads } = life;

@@ -10,7 +10,7 @@ import { recordMessages } from '../../kit/views/sent-messages.ts';
 import { tellMajority } from '../../kit/views/story.ts';
 import { raftParameters } from './parameters.ts';
 
-export type Moment = PicturedMoment<RaftMessage>;
+export type RaftMoment = PicturedMoment<RaftMessage>;
 export type Notes = readonly Noted<RaftNote>[];
 export type NotedAs<Name extends RaftNote['note']> = Noted<Extract<RaftNote, { readonly note: Name }>>;
 
@@ -27,7 +27,7 @@ export function listNotes<Name extends RaftNote['note']>(notes: Notes, ...names:
 }
 
 /** The event at which a candidate or a leader gave up, and so stopped counting answers. It is infinity until then. */
-export function findRetreat(server: NodeId, since: EventId, notes: Notes, moment: Moment): EventId {
+export function findRetreat(server: NodeId, since: EventId, notes: Notes, moment: RaftMoment): EventId {
   const next = listNotes(notes, 'stepped-down', 'resigned', 'pre-election', 'election').find(
     ({ node, event }) => node === server && event > since,
   );
@@ -39,7 +39,7 @@ export function countMajority(
   servers: readonly NodeId[],
   deed: string,
   notes: Notes,
-  { values }: Moment,
+  { values }: RaftMoment,
 ): Majority | undefined {
   if (notes.some(({ note }) => note.note === 'configuration')) return undefined;
   const { servers: all, spares } = raftParameters(values);

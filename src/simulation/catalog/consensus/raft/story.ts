@@ -1,14 +1,14 @@
 /** Picks the operation whose messages stay in Raft's picture: a client's request, an election, or a log repair. */
 import type { RaftNote } from './model/messages.ts';
 import { notesUntil } from '../../kit/notes.ts';
-import type { Story } from '../../kit/views/story.ts';
+import type { OperationStory } from '../../kit/views/story.ts';
 import { tellDeposal, tellElection } from './election-story.ts';
 import { tellRepair } from './repair-story.ts';
 import { tellRequest } from './request-story.ts';
-import type { Moment } from './story-facts.ts';
+import type { RaftMoment } from './story-facts.ts';
 
 /** Operations overlap, so the one that has last begun or made progress is told. */
-export function tellRaft(moment: Moment): Story | undefined {
+export function tellRaft(moment: RaftMoment): OperationStory | undefined {
   const notes = notesUntil<RaftNote>(moment);
   for (let index = notes.length - 1; index >= 0; index--) {
     const { node, note } = notes[index]!;

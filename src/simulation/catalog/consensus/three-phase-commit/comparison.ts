@@ -10,7 +10,7 @@ import type { Action, Schedule, ScheduledAction } from '../../../../engine/sim/s
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { SECOND } from '../../../../engine/sim/time.ts';
 import { drawDecision, findLock } from '../atomic-commitment/records.ts';
-import { listNotes, type Subject } from '../atomic-commitment/subject.ts';
+import { listNotes, type WatchedTransaction } from '../atomic-commitment/subject.ts';
 import { formatNodes } from '../atomic-commitment/words.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { remark } from '../../kit/views/network.ts';
@@ -38,7 +38,11 @@ const outcomes = new WeakMap<ScheduledAction, Outcome & { readonly key: string }
  * Compares the decisions in a table of three-phase commit with what two-phase commit comes to if nothing else happens.
  * @returns undefined if the transaction has met a fault that can't be repeated there
  */
-export function compareWithTwoPhase(own: NetworkTable, subject: Subject, moment: Moment): NetworkTable | undefined {
+export function compareWithTwoPhase(
+  own: NetworkTable,
+  subject: WatchedTransaction,
+  moment: Moment,
+): NetworkTable | undefined {
   const { simulator, trace, nameOf } = moment;
   const { transaction, participants, began } = subject;
   const actions = simulator.pastActions;
@@ -77,7 +81,7 @@ export function compareWithTwoPhase(own: NetworkTable, subject: Subject, moment:
  * Both protocols begin with the same vote. If it went differently, the fault has struck at another point, such as between
  * two messages of one instant, and the runs can't be compared.
  */
-function hasSameVote(subject: Subject, yesVoters: readonly NodeId[], isUnanimous: boolean): boolean {
+function hasSameVote(subject: WatchedTransaction, yesVoters: readonly NodeId[], isUnanimous: boolean): boolean {
   const own = listNotes<Extract<ThreePhaseNote, { note: 'voted' }>>(subject, 'voted').filter(({ note }) => note.yes);
   const hasPrecommitted = listNotes(subject, 'precommitted', subject.coordinator).length > 0;
   return (

@@ -16,7 +16,7 @@ import type { Envelope } from '../../../../engine/sim/trace.ts';
 import { neverLearning, type Conditions } from '../atomic-commitment/standing.ts';
 
 /** A node's part in an unfinished transaction: either it will decide, or it asks others because it crashed. */
-export interface Part {
+export interface PartInTransaction {
   readonly asks: boolean;
   /** All other participating nodes, in ascending order. */
   readonly others: readonly NodeId[];
@@ -24,22 +24,22 @@ export interface Part {
   readonly alike: readonly NodeId[];
 }
 
-export interface Doubt {
+export interface ThreePhaseDoubt {
   readonly transaction: TransactionId;
   /** All participating nodes, in ascending order. */
   readonly everybody: readonly NodeId[];
   /** The parts of the nodes that haven't finished it, according to their memory or disk. */
-  readonly parts: ReadonlyMap<NodeId, Part>;
+  readonly parts: ReadonlyMap<NodeId, PartInTransaction>;
   /** Messages about it that may still arrive. */
   readonly onTheWay: readonly Envelope<ThreePhaseMessage>[];
 }
 
 /** Collects all unfinished transactions, in the order in which nodes have them. */
-export function collectDoubts(simulator: Simulator<ThreePhaseMessage>): readonly Doubt[] {
-  const doubts = new Map<TransactionId, Map<NodeId, Part>>();
+export function collectDoubts(simulator: Simulator<ThreePhaseMessage>): readonly ThreePhaseDoubt[] {
+  const doubts = new Map<TransactionId, Map<NodeId, PartInTransaction>>();
   for (const node of simulator.nodes) {
     for (const [transaction, part] of collectParts(node)) {
-      const parts = doubts.get(transaction) ?? new Map<NodeId, Part>();
+      const parts = doubts.get(transaction) ?? new Map<NodeId, PartInTransaction>();
       doubts.set(transaction, parts.set(node.id, part));
     }
   }
@@ -61,7 +61,11 @@ function mayArrive(
 }
 
 /** The transactions that a node hasn't finished. If it is down, they come from its disk. */
-export function collectParts({ id, life, disk }: Node<ThreePhaseMessage>): ReadonlyMap<TransactionId, Part> {
+export function collectParts({
+  id,
+  life,
+  disk,
+}: Node<ThreePhaseMessage>): ReadonlyMap<TransactionId, PartInTransaction> {
   if (life instanceof Coordinator || life instanceof Participant) {
     const { active, recovering } = life.capture();
     const underWay = [...active].map(
@@ -78,7 +82,7 @@ export function collectParts({ id, life, disk }: Node<ThreePhaseMessage>): Reado
       ),
     ]);
   }
-  const parts = new Map<TransactionId, Part>();
+  const parts = new Map<TransactionId, PartInTransaction>();
   for (const record of readRecords<ThreePhaseRecord>(disk.log)) {
     const { transaction } = record;
     if (record.record === 'prepare')
@@ -89,7 +93,7 @@ export function collectParts({ id, life, disk }: Node<ThreePhaseMessage>): Reado
   return parts;
 }
 
-function partOf(node: NodeId, asks: boolean, everybody: readonly NodeId[]): Part {
+function partOf(node: NodeId, asks: boolean, everybody: readonly NodeId[]): PartInTransaction {
   return { asks, others: excluding(sorted(everybody), node), alike: [] };
 }
 
@@ -99,7 +103,7 @@ function partOf(node: NodeId, asks: boolean, everybody: readonly NodeId[]): Part
  * @param counts whether to rely on messages that may or may not come: those in flight, and unsolicited ones
  */
 export function listLeftInDoubt(
-  { parts, onTheWay }: Doubt,
+  { parts, onTheWay }: ThreePhaseDoubt,
   { conditionOf, isCut }: Conditions,
   counts: 'whatever may come' | 'what must come',
 ): readonly NodeId[] {

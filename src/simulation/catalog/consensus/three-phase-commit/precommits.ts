@@ -5,7 +5,7 @@ import type { ThreePhaseMessage, ThreePhaseNote } from './model/messages.ts';
 import { Participant } from './model/participant.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
-import { findDecision, listNotes, type Subject } from '../atomic-commitment/subject.ts';
+import { findDecision, listNotes, type WatchedTransaction } from '../atomic-commitment/subject.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { findCrash } from '../../kit/notes.ts';
 import { remark } from '../../kit/views/network.ts';
@@ -13,14 +13,14 @@ import { remark } from '../../kit/views/network.ts';
 type Moment = PicturedMoment<ThreePhaseMessage>;
 export type ThreePhaseDecision = Extract<ThreePhaseNote, { readonly note: 'decided' }>;
 
-export function listMissed(subject: Subject, among: readonly NodeId[] = subject.participants): NodeId[] {
+export function listMissed(subject: WatchedTransaction, among: readonly NodeId[] = subject.participants): NodeId[] {
   return among.filter((node) => listNotes(subject, 'precommitted', node).length === 0);
 }
 
 /** The coordinator logs its precommit. A participant only keeps it in memory, so a crash wipes it. */
 export function drawPrecommit(
   { id, life, disk }: Node<ThreePhaseMessage>,
-  subject: Subject,
+  subject: WatchedTransaction,
   moment: Moment,
 ): Cell | null {
   const { transaction, coordinator, participants } = subject;

@@ -25,7 +25,7 @@ import { inWords } from '../../kit/format.ts';
 import type { Repair } from '../../kit/quorum-reach.ts';
 import { describeAwaited, sayWhenTimerFires } from '../../kit/standing.ts';
 import { describeRepairs, nodeConditions, outOfIt } from '../../kit/stuck.ts';
-import { collectDoubts, listLeftInDoubt, collectParts, type Doubt, type Part } from './doubt.ts';
+import { collectDoubts, listLeftInDoubt, collectParts, type ThreePhaseDoubt, type PartInTransaction } from './doubt.ts';
 import { threePhaseFlaw } from './parameters.ts';
 
 type Moment = RunMoment<ThreePhaseMessage>;
@@ -137,7 +137,7 @@ const WHAT_FOLLOWS = {
 
 function describeRecovering(
   { node: { id, name, label }, transaction, moment }: Unfinished,
-  { others, alike }: Part,
+  { others, alike }: PartInTransaction,
 ): string {
   const since = isCoordinator(name)
     ? `${label} crashed after telling others to precommit ${transaction}.`
@@ -184,7 +184,7 @@ export function stuckThreePhase({ simulator, values, nameOf }: RunMoment<ThreePh
 const isUp = (node: NodeId, { conditionOf }: Conditions) => conditionOf(node) === 'up';
 
 /** Live nodes that are stuck in doubt. If no node is up, all nodes that haven't finished. */
-export function whoIsBlocked(doubt: Doubt, conditions: Conditions): readonly NodeId[] {
+export function whoIsBlocked(doubt: ThreePhaseDoubt, conditions: Conditions): readonly NodeId[] {
   if (doubt.everybody.some((node) => isUp(node, conditions)))
     return listLeftInDoubt(doubt, conditions, 'whatever may come');
   return [...doubt.parts.keys()];
@@ -204,7 +204,7 @@ function resourcesOf(holding: readonly NodeId[], left: readonly NodeId[], nameOf
  * Finds all smallest sets of repairs that let the blocked nodes decide. If no node is up, the sets that let any node
  * decide.
  */
-export function waysOut(doubt: Doubt, conditions: Conditions): readonly (readonly Repair[])[] {
+export function waysOut(doubt: ThreePhaseDoubt, conditions: Conditions): readonly (readonly Repair[])[] {
   const blocked = whoIsBlocked(doubt, conditions);
   return findSmallestWays(doubt.everybody, conditions, (repaired) => {
     const left = listLeftInDoubt(doubt, repaired, 'what must come');

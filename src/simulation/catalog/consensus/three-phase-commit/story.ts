@@ -4,12 +4,12 @@ import type { State } from './model/termination.ts';
 import type { EventId } from '../../../../engine/sim/trace.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import { tellVoting } from '../atomic-commitment/story.ts';
-import { listNotes, type CommitNote, type Subject } from '../atomic-commitment/subject.ts';
+import { listNotes, type CommitNote, type WatchedTransaction } from '../atomic-commitment/subject.ts';
 import { PAST } from '../atomic-commitment/words.ts';
 import type { NameOf, PicturedMoment } from '../../kit/definition.ts';
 import { findCrash, type Noted } from '../../kit/notes.ts';
 import { recordMessages, withoutLate, type Sent } from '../../kit/views/sent-messages.ts';
-import { nameSenders, type Story, type StoryStep } from '../../kit/views/story.ts';
+import { nameSenders, type OperationStory, type StoryStep } from '../../kit/views/story.ts';
 import type { ThreePhaseDecision } from './precommits.ts';
 import { findTakeover } from './termination.ts';
 
@@ -31,7 +31,7 @@ const REPORTS: Readonly<Record<State, Pick<StoryStep, 'text' | 'tone'>>> = {
 
 const listSent = recordMessages<ThreePhaseMessage>(({ type }) => type !== 'inquiry');
 
-export function tellThreePhase(subject: Subject, moment: Moment): Story {
+export function tellThreePhase(subject: WatchedTransaction, moment: Moment): OperationStory {
   const { transaction, coordinator, began } = subject;
   const { nameOf } = moment;
   const sent = listSent(moment, began).filter(({ message }) => message.transaction === transaction);
@@ -69,7 +69,7 @@ function timed(step: StoryStep): TimedStep {
 
 function tellTermination(
   { node, event }: Noted<CommitNote>,
-  subject: Subject,
+  subject: WatchedTransaction,
   list: ListOwn,
   moment: Moment,
 ): TimedStep[] {
@@ -102,7 +102,7 @@ function tellTermination(
 /** Tells a decision that a node has announced, or that it has learned by asking after a restart. */
 function tellDecision(
   { node, event, note }: Noted<ThreePhaseDecision>,
-  { coordinator }: Subject,
+  { coordinator }: WatchedTransaction,
   list: ListOwn,
   nameOf: NameOf,
 ): TimedStep | [] {

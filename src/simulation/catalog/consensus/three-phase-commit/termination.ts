@@ -1,7 +1,7 @@
 /** The termination protocol: which participant has taken over, and how that can split the decision. */
 import type { ThreePhaseMessage } from './model/messages.ts';
 import { explainSplit } from '../atomic-commitment/split.ts';
-import { findDecision, listNotes, type CommitNote, type Subject } from '../atomic-commitment/subject.ts';
+import { findDecision, listNotes, type CommitNote, type WatchedTransaction } from '../atomic-commitment/subject.ts';
 import { formatNodes, PAST } from '../atomic-commitment/words.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import type { Noted } from '../../kit/notes.ts';
@@ -11,12 +11,12 @@ import { listMissed, type ThreePhaseDecision } from './precommits.ts';
 type Moment = PicturedMoment<ThreePhaseMessage>;
 
 /** The note of the participant that has taken over last. */
-export function findTakeover(subject: Subject): Noted<CommitNote> | undefined {
+export function findTakeover(subject: WatchedTransaction): Noted<CommitNote> | undefined {
   return listNotes(subject, 'terminating').at(-1);
 }
 
 /** A participant that has the precommit never aborts by itself, so a split begins with one that has missed it. */
-export function explainThreePhaseSplit(subject: Subject, { nameOf }: Moment): Reasoning | undefined {
+export function explainThreePhaseSplit(subject: WatchedTransaction, { nameOf }: Moment): Reasoning | undefined {
   const missed = listMissed(subject).filter((node) => findDecision(subject, node) === 'abort');
   const cause = check(
     missed.length === 0,

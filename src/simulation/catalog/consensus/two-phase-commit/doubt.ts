@@ -13,7 +13,7 @@ import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { Simulator } from '../../../../engine/sim/simulator.ts';
 import { neverLearning, type Conditions } from '../atomic-commitment/standing.ts';
 
-export interface Doubt {
+export interface TwoPhaseDoubt {
   readonly transaction: TransactionId;
   readonly coordinator: NodeId;
   /** Participants in doubt, according to their memory or disk, in ascending order. */
@@ -26,7 +26,7 @@ export interface Doubt {
 }
 
 /** Collects all doubts, ordered by node and log position. */
-export function findDoubts(simulator: Simulator<TwoPhaseMessage>): readonly Doubt[] {
+export function findDoubts(simulator: Simulator<TwoPhaseMessage>): readonly TwoPhaseDoubt[] {
   const doubts = new Map<
     TransactionId,
     { readonly record: Pick<PrepareRecord, 'coordinator' | 'participants'>; readonly inDoubt: NodeId[] }
@@ -91,7 +91,7 @@ function willTellDecision({ life, disk }: Node<TwoPhaseMessage>, transaction: Tr
 
 /** Live participants in doubt that will never learn the decision, however long they wait; in ascending order. */
 export function leftInDoubt(
-  { coordinator, participants, inDoubt, tells, told }: Doubt,
+  { coordinator, participants, inDoubt, tells, told }: TwoPhaseDoubt,
   { conditionOf, isCut }: Conditions,
   cooperative: boolean,
 ): readonly NodeId[] {

@@ -11,7 +11,7 @@ import { drawCoordinatedNetwork } from '../atomic-commitment/coordinated-network
 import { drawVote } from '../atomic-commitment/coordinated-table.ts';
 import { drawDecision, findLock, readDecision, readStanding, YES } from '../atomic-commitment/records.ts';
 import { explainSplit } from '../atomic-commitment/split.ts';
-import { findDecision, findSubject, listNotes, type Subject } from '../atomic-commitment/subject.ts';
+import { findDecision, findSubject, listNotes, type WatchedTransaction } from '../atomic-commitment/subject.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { findCrash } from '../../kit/notes.ts';
 import { check, say, type NodeLook, type Reasoning } from '../../kit/views/network.ts';
@@ -36,7 +36,10 @@ export function drawTwoPhaseNetwork(moment: Moment): NetworkView {
   });
 }
 
-function describeKnowledge(node: Node<unknown>, subject: Subject | undefined): NonNullable<NodeLook['fields']>[number] {
+function describeKnowledge(
+  node: Node<unknown>,
+  subject: WatchedTransaction | undefined,
+): NonNullable<NodeLook['fields']>[number] {
   if (!subject) return { label: 'state', cell: null, blank: 'idle' };
   const label = subject.transaction;
   const standing = readStanding(node, label);
@@ -48,7 +51,7 @@ function describeKnowledge(node: Node<unknown>, subject: Subject | undefined): N
 }
 
 /** Whether every participant has voted yes and heard nothing since, and the coordinator is down. */
-function isOrphaned(subject: Subject, { simulator }: Moment): boolean {
+function isOrphaned(subject: WatchedTransaction, { simulator }: Moment): boolean {
   const { transaction, coordinator, participants } = subject;
   return (
     simulator.nodes[coordinator]!.status === 'crashed' &&
@@ -61,7 +64,7 @@ function isOrphaned(subject: Subject, { simulator }: Moment): boolean {
 }
 
 /** What a restarted coordinator makes of its log, for as long as a participant is in doubt. */
-function explainRecovery(subject: Subject, presumption: Decision, moment: Moment): Reasoning | undefined {
+function explainRecovery(subject: WatchedTransaction, presumption: Decision, moment: Moment): Reasoning | undefined {
   const { transaction, coordinator, began } = subject;
   const { nodes } = moment.simulator;
   const { life, status } = nodes[coordinator]!;
@@ -90,7 +93,7 @@ function explainRecovery(subject: Subject, presumption: Decision, moment: Moment
 }
 
 /** A participant is blocked once asking hasn't helped. A second inquiry means that the first got no answer. */
-function isBlocked(participant: NodeId, subject: Subject, moment: Moment): boolean {
+function isBlocked(participant: NodeId, subject: WatchedTransaction, moment: Moment): boolean {
   const { simulator, values } = moment;
   const { coordinator, participants, began } = subject;
   const inquiries = listNotes(subject, 'in-doubt').length;

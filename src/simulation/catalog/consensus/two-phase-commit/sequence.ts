@@ -9,7 +9,7 @@ import type { EventId } from '../../../../engine/sim/trace.ts';
 import { describeParticipant, transactionNamer } from '../atomic-commitment/decision-captions.ts';
 import type { NameOf, PicturedMoment } from '../../kit/definition.ts';
 import { notesUntil, type Noted } from '../../kit/notes.ts';
-import { buildSequenceView, type Caption, type Wording } from '../../kit/views/sequence.ts';
+import { buildSequenceView, type Caption, type CaptionOrText } from '../../kit/views/sequence.ts';
 import { twoPhaseParameters } from './parameters.ts';
 
 const PREPARED: Caption = { text: 'logs yes, holds locks', tone: 'warning', state: 'waiting' };
@@ -80,7 +80,7 @@ function findSplits(notes: readonly Noted<TwoPhaseNote>[], nameOf: NameOf): Read
   return splits;
 }
 
-function describeStatus(node: Node<TwoPhaseMessage>, notes: readonly Noted<TwoPhaseNote>[]): Wording {
+function describeStatus(node: Node<TwoPhaseMessage>, notes: readonly Noted<TwoPhaseNote>[]): CaptionOrText {
   const countInquiries = (transaction: string): number =>
     notes.filter(
       (each) => each.node === node.id && each.note.note === 'in-doubt' && each.note.transaction === transaction,

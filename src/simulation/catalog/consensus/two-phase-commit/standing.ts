@@ -20,7 +20,7 @@ import type { RunMoment } from '../../kit/definition.ts';
 import type { Repair } from '../../kit/quorum-reach.ts';
 import { describeAwaited } from '../../kit/standing.ts';
 import { describeRepairs, nodeConditions, outOfIt } from '../../kit/stuck.ts';
-import { findDoubts, heldBy, leftInDoubt, type Doubt } from './doubt.ts';
+import { findDoubts, heldBy, leftInDoubt, type TwoPhaseDoubt } from './doubt.ts';
 import { twoPhaseFlaw, twoPhaseParameters } from './parameters.ts';
 
 export function standingOfTwoPhase(node: Node<TwoPhaseMessage>, moment: RunMoment<TwoPhaseMessage>): readonly string[] {
@@ -87,7 +87,11 @@ export function stuckTwoPhase({ simulator, values, nameOf }: RunMoment<TwoPhaseM
 }
 
 /** Finds all smallest sets of repairs that end the doubt of all participants that are stuck now. */
-export function waysOut(doubt: Doubt, conditions: Conditions, cooperative: boolean): readonly (readonly Repair[])[] {
+export function waysOut(
+  doubt: TwoPhaseDoubt,
+  conditions: Conditions,
+  cooperative: boolean,
+): readonly (readonly Repair[])[] {
   const left = leftInDoubt(doubt, conditions, cooperative);
   return findSmallestWays([doubt.coordinator, ...doubt.participants], conditions, (repaired) => {
     const still = leftInDoubt(doubt, repaired, cooperative);

@@ -4,18 +4,18 @@ import type { DecisionReason, TwoPhaseMessage } from './model/messages.ts';
 import type { EventId } from '../../../../engine/sim/trace.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import { tellVoting } from '../atomic-commitment/story.ts';
-import { listNotes, type Subject } from '../atomic-commitment/subject.ts';
+import { listNotes, type WatchedTransaction } from '../atomic-commitment/subject.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { findCrash } from '../../kit/notes.ts';
 import { recordMessages } from '../../kit/views/sent-messages.ts';
-import { nameSenders, type Story, type StoryStep } from '../../kit/views/story.ts';
+import { nameSenders, type OperationStory, type StoryStep } from '../../kit/views/story.ts';
 
 type Moment = PicturedMoment<TwoPhaseMessage>;
 type DatedStep = StoryStep & { readonly event: EventId };
 
 const listSent = recordMessages<TwoPhaseMessage>(({ type }) => type === 'decision' || type === 'inquiry');
 
-export function tellTransaction(subject: Subject, moment: Moment): Story {
+export function tellTransaction(subject: WatchedTransaction, moment: Moment): OperationStory {
   const { transaction, began } = subject;
   const inquiries = listSent(moment, began, 'inquiry').filter(({ message }) => message.transaction === transaction);
   const asking = inquiries.slice(0, 1).map(({ id }): DatedStep => ({
@@ -36,7 +36,7 @@ export function tellTransaction(subject: Subject, moment: Moment): Story {
 }
 
 /** The coordinator's crash belongs to the story only if a participant had yet to decide. */
-function tellCrash(subject: Subject, moment: Moment): DatedStep[] {
+function tellCrash(subject: WatchedTransaction, moment: Moment): DatedStep[] {
   const { coordinator, participants, began } = subject;
   const event = findCrash(moment, coordinator, began);
   if (event === undefined) return [];
@@ -48,7 +48,7 @@ function tellCrash(subject: Subject, moment: Moment): DatedStep[] {
 }
 
 /** The coordinator's own decision, its answers without a record, and the answers of peers are separate steps. */
-function tellDecisions(subject: Subject, moment: Moment): DatedStep[] {
+function tellDecisions(subject: WatchedTransaction, moment: Moment): DatedStep[] {
   const { transaction, coordinator, began } = subject;
   const { nameOf } = moment;
   const [decided] = listNotes<Decided<DecisionReason>>(subject, 'decided', coordinator);
@@ -73,7 +73,7 @@ function tellDecisions(subject: Subject, moment: Moment): DatedStep[] {
 }
 
 /** Only a flawed participant decides while it's in doubt. */
-function tellGuesses(subject: Subject, { nameOf }: Moment): DatedStep[] {
+function tellGuesses(subject: WatchedTransaction, { nameOf }: Moment): DatedStep[] {
   return listNotes<Decided<DecisionReason>>(subject, 'decided').flatMap(({ node, event, note }): DatedStep | [] =>
     note.why === 'gave-up'
       ? { event, text: `${nameOf(node)} gave up, and chose to ${note.decision}`, tone: 'bad', node }

@@ -6,7 +6,7 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { boardView, filledGrid, idOf, nodeCard } from '../../kit/views/board.ts';
 import { remark } from '../../kit/views/network.ts';
-import { spreadAt, type Contact } from './spread.ts';
+import { spreadAt, type GossipContact } from './spread.ts';
 
 type Moment = PicturedMoment<Rumor>;
 
@@ -53,7 +53,7 @@ export function drawGossipBoard(moment: Moment): BoardView {
   });
 }
 
-function drawRumorTree({ nameOf }: Moment, contacts: readonly Contact[], running: number): RumorTree {
+function drawRumorTree({ nameOf }: Moment, contacts: readonly GossipContact[], running: number): RumorTree {
   const heard = contacts.filter(({ isLost }) => !isLost);
   const columns = [...new Set([...FIRST_ROUNDS, ...contacts.map(({ round }) => round)])].sort((a, b) => a - b);
   const latest = Math.max(...contacts.map(({ round }) => round));

@@ -4,7 +4,7 @@ import type { NodeId } from '../../../../engine/sim/process.ts';
 import { EVENT_CODES, type Envelope } from '../../../../engine/sim/trace.ts';
 import { scanner } from '../../kit/scan.ts';
 
-export interface Contact {
+export interface GossipContact {
   readonly node: NodeId;
   /** The node that passed the rumor on; undefined where the rumor started. */
   readonly teller: NodeId | undefined;
@@ -16,7 +16,7 @@ export interface Contact {
 
 interface Spread {
   /** For each node, the first message that it heard, and the first that it missed before that. */
-  contacts: Contact[];
+  contacts: GossipContact[];
   readonly informed: Set<NodeId>;
   /** How many messages reached a node that already knew. */
   redundant: number;
@@ -44,7 +44,7 @@ export const spreadAt = scanner(
   },
 );
 
-function add({ contacts }: Spread, contact: Contact): void {
+function add({ contacts }: Spread, contact: GossipContact): void {
   if (!contacts.some(({ node, isLost }) => node === contact.node && (contact.isLost || !isLost)))
     contacts.push(contact);
 }

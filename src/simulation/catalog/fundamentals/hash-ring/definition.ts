@@ -6,7 +6,7 @@ import { RING_PROPERTIES, RingSafety } from './model/properties.ts';
 import { ownersOf } from '../../../../engine/building-blocks/ring.ts';
 import { RingServer } from './model/server.ts';
 import { membersAtFirst, ringSystem, serverNames } from './model/system.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { System } from '../../../../engine/sim/system.ts';
@@ -70,7 +70,7 @@ function namesIn({ nodes }: Nodes): readonly string[] {
   return serverNames(nodes.length - 3);
 }
 
-function membersAfter(system: Nodes, told: readonly Command[]): readonly NodeId[] {
+function membersAfter(system: Nodes, told: readonly NodeCommand[]): readonly NodeId[] {
   const names = namesIn(system);
   return told.reduce(
     (members, { command }) => applyRingCommand(command, members, names),
@@ -78,7 +78,7 @@ function membersAfter(system: Nodes, told: readonly Command[]): readonly NodeId[
   );
 }
 
-function changesOf({ simulator, nameOf }: RunMoment<RingMessage>, told: readonly Command[]): Offers {
+function changesOf({ simulator, nameOf }: RunMoment<RingMessage>, told: readonly NodeCommand[]): Offers {
   const members = membersAfter(simulator, told);
   const requests = namesIn(simulator).flatMap((name, server) => {
     if (!members.includes(server)) return { label: `Add ${nameOf(server)}`, command: `add ${name}` };
@@ -88,7 +88,7 @@ function changesOf({ simulator, nameOf }: RunMoment<RingMessage>, told: readonly
 }
 
 /** Suggests adding a server that is on standby, or removing one if there is none. */
-function suggest(system: System<RingMessage>, told: readonly Command[]): string {
+function suggest(system: System<RingMessage>, told: readonly NodeCommand[]): string {
   const members = membersAfter(system, told);
   const names = namesIn(system);
   const standby = names.find((_, server) => !members.includes(server));

@@ -7,7 +7,7 @@ import type { PicturedMoment } from '../../kit/definition.ts';
 import { whole } from '../../kit/format.ts';
 import { logLabel, logView, nodeRow } from '../../kit/views/log.ts';
 import { ringParameters } from './parameters.ts';
-import { placeKeys, ringsOf, type Placed } from './placement.ts';
+import { placeKeys, ringsOf, type KeyOwners } from './placement.ts';
 
 const SHOWN_KEYS = 12;
 
@@ -32,7 +32,7 @@ export function logOfRing(moment: PicturedMoment<RingMessage>): LogView {
   return logView({ rows, arrows, width: SHOWN_KEYS, legend });
 }
 
-function recordAt(server: NodeId, { key, from, to }: Placed): LogRecord | undefined {
+function recordAt(server: NodeId, { key, from, to }: KeyOwners): LogRecord | undefined {
   const record = { ...logLabel(`k${key + 1}`), column: key };
   if (server === to) return from === to ? record : { ...record, tone: 'warning' };
   return server === from ? { ...record, state: 'void' } : undefined;

@@ -56,13 +56,13 @@ export function findObstacle(moment: RunMoment<RingMessage>): Outage | undefined
 }
 
 /** A key's first owner in two rings. */
-export interface Placed {
+export interface KeyOwners {
   readonly key: number;
   readonly from: NodeId;
   readonly to: NodeId;
 }
 
-export function placeKeys(before: Ring, after: Ring): Placed[] {
+export function placeKeys(before: Ring, after: Ring): KeyOwners[] {
   return Array.from({ length: KEYS }, (_, key) => ({
     key,
     from: ownersOf(before, key)[0]!,

@@ -11,7 +11,7 @@ import type { EventId } from '../../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { inWords } from '../../kit/format.ts';
 import { arrivalAt, findCrash, notesUntil, type Noted } from '../../kit/notes.ts';
-import { buildSequenceView, type Wording } from '../../kit/views/sequence.ts';
+import { buildSequenceView, type CaptionOrText } from '../../kit/views/sequence.ts';
 import { lossIn, findValueRead } from './changes.ts';
 import { isolationParameters } from './parameters.ts';
 
@@ -125,7 +125,7 @@ export function describeAnomalies(notes: Notes, { values, nameOf }: Moment): Map
   return anomalies;
 }
 
-function describeStatus({ id, life }: Node<IsolationMessage>, database: number, moment: Moment): Wording {
+function describeStatus({ id, life }: Node<IsolationMessage>, database: number, moment: Moment): CaptionOrText {
   if (id === database) return sayCommitted(moment);
   if (!(life instanceof Application)) return undefined;
   const { transaction, outcome } = life.state;

@@ -4,7 +4,7 @@ import { Database, rowsOn } from './model/database.ts';
 import { LEVELS } from '../../../../engine/building-blocks/isolation-levels.ts';
 import type { IsolationMessage } from './model/messages.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
-import { bracket, inOrder, logLabel, logView, type Box } from '../../kit/views/log.ts';
+import { bracket, inOrder, logLabel, logView, type UnplacedRecord } from '../../kit/views/log.ts';
 
 const COLUMNS = 6;
 
@@ -15,7 +15,7 @@ export function drawVersions({ simulator, nameOf }: PicturedMoment<IsolationMess
   const keys = new Set([...Object.keys(stored), ...open.flatMap(({ writes }) => [...writes.keys()])]);
   const rows = [...keys].map((key): LogRow => {
     const versions = stored[key] ?? [];
-    const uncommitted = open.flatMap(({ id, writes }): Box[] => {
+    const uncommitted = open.flatMap(({ id, writes }): UnplacedRecord[] => {
       const written = writes.get(key);
       return written ? [{ ...logLabel(String(written.value), 'active', `if T${id} commits`), state: 'open' }] : [];
     });

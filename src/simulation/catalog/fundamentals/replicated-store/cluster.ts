@@ -19,7 +19,7 @@ import { notesUntil, type Noted } from '../../kit/notes.ts';
 import {
   clusterView,
   waitingRequest,
-  type Answer,
+  type ServerReply,
   type ClusterEvent,
   type ClusterRequest,
   type ServerLook,
@@ -27,11 +27,11 @@ import {
 import { canServe } from './elements.ts';
 import { storeOf } from './parameters.ts';
 import { describePeerMessage, ERRORS, sayCommand, sayEntry, sayValue } from './phrases.ts';
-import { describeWait, roundsUntil, type Round } from './rounds.ts';
+import { describeWait, roundsUntil, type ReplicaRound } from './rounds.ts';
 import { stampedValuesOf } from './view.ts';
 
 type Moment = PicturedMoment<StoreMessage>;
-type JudgedRound = Round & { readonly isLost: boolean };
+type JudgedRound = ReplicaRound & { readonly isLost: boolean };
 type Problem = NonNullable<OperationView['problem']>['kind'];
 
 const DAMAGE: Partial<Record<Problem, Remark>> = {
@@ -42,7 +42,7 @@ const DAMAGE: Partial<Record<Problem, Remark>> = {
 const STALE: Remark = { text: 'stale', tone: 'warning' };
 
 /** The cluster view of a store. @param detailOf what to say of a completed request; its latency by default */
-export function storeCluster(moment: Moment, detailOf?: (round: Round) => string | undefined): ClusterView {
+export function storeCluster(moment: Moment, detailOf?: (round: ReplicaRound) => string | undefined): ClusterView {
   const { nameOf } = moment;
   const replicas = moment.simulator.nodes.length / 2;
   const rounds = roundsUntil(moment);
@@ -95,7 +95,7 @@ function majorityMatters({ values }: Moment, replicas: number): boolean {
 }
 
 /** Timestamps decide nothing while all clocks are right and each key has only one writer. */
-function timestampsMatter(rounds: readonly Round[], { simulator }: Moment): boolean {
+function timestampsMatter(rounds: readonly ReplicaRound[], { simulator }: Moment): boolean {
   if (simulator.nodes.some(({ clock }) => clock.setting.offset !== 0)) return true;
   const writes = rounds.filter(({ command }) => command.op !== 'read');
   return writes.some((one) =>
@@ -182,7 +182,7 @@ function describeHoldings(
 function isStale(key: string, value: Value, rounds: readonly JudgedRound[]): boolean {
   const writes = rounds.filter(({ command }) => command.op === 'write' && command.key === key);
   const source = writes.findLast(({ command }) => command.op === 'write' && command.value === value);
-  const replaces = ({ invoked, version }: Round): boolean =>
+  const replaces = ({ invoked, version }: ReplicaRound): boolean =>
     source?.outcome?.kind === 'completed'
       ? invoked >= source.outcome.at
       : version !== undefined && source?.version !== undefined && isNewer(version, source.version);
@@ -205,7 +205,7 @@ function staleCacheOf(replica: Replica, { nameOf }: Moment): Remark[] {
   });
 }
 
-function resultOf(round: Round, detail: string | undefined, moment: Moment): Remark {
+function resultOf(round: ReplicaRound, detail: string | undefined, moment: Moment): Remark {
   const { command, invoked, outcome } = round;
   const { nameOf } = moment;
   if (!outcome) return describeWait(round, moment);
@@ -219,7 +219,7 @@ function resultOf(round: Round, detail: string | undefined, moment: Moment): Rem
 }
 
 /** Whether other replicas have answered a read, but none with the value that it returned. */
-function isFromOwnCopy({ answered }: Round, value: Value): boolean {
+function isFromOwnCopy({ answered }: ReplicaRound, value: Value): boolean {
   return answered.size > 0 && [...answered.values()].every((each) => each !== undefined && each !== value);
 }
 
@@ -227,7 +227,7 @@ function isFromOwnCopy({ answered }: Round, value: Value): boolean {
  * What the client's replica has heard from the others. After a timeout, that replica may have been down or may still be
  * working, so a missing answer says nothing about the others.
  */
-function answersTo(round: Round, { nameOf }: Moment): Answer[] {
+function answersTo(round: ReplicaRound, { nameOf }: Moment): ServerReply[] {
   const { outcome, asked, heard, answered } = round;
   const counted = Array.from(answered.keys(), (node) => ({ node, text: sayAnswer(round, node, nameOf), counts: true }));
   if (outcome?.kind !== 'failed' || outcome.why === 'conflict' || outcome.why === 'no-answer') return counted;
@@ -237,7 +237,7 @@ function answersTo(round: Round, { nameOf }: Moment): Answer[] {
   return [...counted, ...missing];
 }
 
-function sayAnswer({ command, answered, writtenBack, repaired }: Round, node: number, { word }: NameOf): string {
+function sayAnswer({ command, answered, writtenBack, repaired }: ReplicaRound, node: number, { word }: NameOf): string {
   const value = answered.get(node);
   if (value === undefined) return command.op === 'read' ? 'cache is current' : 'stored it';
   const found = sayValue(command.key, value, word);

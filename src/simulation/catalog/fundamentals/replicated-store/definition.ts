@@ -5,7 +5,7 @@ import type { StoreMessage } from './model/messages.ts';
 import { STORE_PROPERTIES, StoreGuarantees } from './model/properties.ts';
 import { GLOBAL_TABLE_STRONG, QUORUM } from './model/stores.ts';
 import { storeSystem, type StoreSystem } from './model/system.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import { Random } from '../../../../engine/sim/random.ts';
 import type { Schedule, ScheduledAction } from '../../../../engine/sim/schedule.ts';
@@ -106,7 +106,7 @@ function updatesOf(system: System<StoreMessage>): readonly UpdateKind[] {
 }
 
 /** Suggests a new value to a client that hasn't written yet, and a read to one that has. */
-function suggest(node: NodeId, update: UpdateKind, told: readonly Command[]): string {
+function suggest(node: NodeId, update: UpdateKind, told: readonly NodeCommand[]): string {
   const writes = told.filter(({ command }) => !command.startsWith('read'));
   return writes.some((write) => write.node === node) ? 'read x' : `${update} x ${writes.length + 1}`;
 }

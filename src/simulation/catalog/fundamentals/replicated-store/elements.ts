@@ -14,7 +14,7 @@ import { scanner } from '../../kit/scan.ts';
 import { judgeRegisterHistory } from '../../kit/verdict.ts';
 import { keyOf, operationViews } from './operations.ts';
 import { storeOf } from './parameters.ts';
-import { tableOfSides, type Conflict, type LostWrite, type Partition } from './sides.ts';
+import { tableOfSides, type ConflictNote, type LostWrite, type Partition } from './sides.ts';
 
 type Moment = TracedMoment<StoreMessage>;
 
@@ -69,7 +69,7 @@ interface Noted {
   inOrder: readonly StoreOperation[];
   readonly lost: LostWrite[];
   readonly carriedOut: Set<string>;
-  readonly conflicts: Conflict[];
+  readonly conflicts: ConflictNote[];
   /** The latest partition. */
   partition?: Partition;
 }

@@ -1,6 +1,6 @@
 /** What a click on a client of a replicated store offers. */
 import type { Offers } from '../../../../shared/contract/simulation/offers.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { isRetry, parseStoreCommand } from './model/commands.ts';
@@ -10,7 +10,7 @@ import { storeOf } from './parameters.ts';
 export function offersOfStore(
   { kind }: Node<unknown>,
   { simulator, values, nameOf }: PicturedMoment<unknown>,
-  told: readonly Command[],
+  told: readonly NodeCommand[],
 ): Offers {
   if (kind !== 'client') return {};
   const { updates = ['write'] as const } = storeOf(values);

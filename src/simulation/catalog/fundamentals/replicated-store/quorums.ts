@@ -6,7 +6,7 @@ import { QUORUM } from './model/stores.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { storeCluster } from './cluster.ts';
 import { storeOf, storeParameters } from './parameters.ts';
-import { roundsUntil, type Round } from './rounds.ts';
+import { roundsUntil, type ReplicaRound } from './rounds.ts';
 
 type Moment = PicturedMoment<StoreMessage>;
 
@@ -48,7 +48,7 @@ function describeSides({ servers, dividers }: ClusterView, { simulator: { nodes 
 }
 
 /** The replica that coordinates a request counts too, if it has a copy of the key. */
-function tookPart(node: number, { client, answered }: Round, { simulator: { nodes } }: Moment): boolean {
+function tookPart(node: number, { client, answered }: ReplicaRound, { simulator: { nodes } }: Moment): boolean {
   const { life } = nodes[node]!;
   const isStandIn = life instanceof QuorumReplica && !life.isHome;
   return answered.has(node) || (node === client - nodes.length / 2 && !isStandIn);

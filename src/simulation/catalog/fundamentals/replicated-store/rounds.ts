@@ -36,16 +36,16 @@ interface Progress {
 }
 
 /** An operation with the replicas that took part. */
-export type Round = StoreOperation & Progress;
+export type ReplicaRound = StoreOperation & Progress;
 
 /** Lists all operations so far, in the order in which they began. */
-export function roundsUntil(moment: TracedMoment<StoreMessage>): Round[] {
+export function roundsUntil(moment: TracedMoment<StoreMessage>): ReplicaRound[] {
   const { operations, all } = scan(moment);
   return operations.map((operation, index) => ({ ...operation, ...all[index]! }));
 }
 
 /** The state of an operation without an outcome. A client that has crashed never gets one. */
-export function describeWait({ client, event }: Round, moment: TracedMoment<StoreMessage>): Remark {
+export function describeWait({ client, event }: ReplicaRound, moment: TracedMoment<StoreMessage>): Remark {
   const hasCrashed = findCrash(moment, client, event) !== undefined;
   return hasCrashed ? { text: 'client crashed', tone: 'warning' } : { text: 'waiting…', tone: 'active' };
 }

@@ -7,10 +7,10 @@ import type { NodeId } from '../../../../engine/sim/process.ts';
 import { emptyRow, EVENT_CODES, type Envelope, type EventId, type TraceEvent } from '../../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { scanner } from '../../kit/scan.ts';
-import { buildSequenceView, type Caption, type Wording } from '../../kit/views/sequence.ts';
+import { buildSequenceView, type Caption, type CaptionOrText } from '../../kit/views/sequence.ts';
 import { storeParameters } from './parameters.ts';
 import { describePeerMessage, ERRORS, sayCommand, sayEntry, sayValue } from './phrases.ts';
-import { describeWait, roundsUntil, type Round } from './rounds.ts';
+import { describeWait, roundsUntil, type ReplicaRound } from './rounds.ts';
 
 type Moment = PicturedMoment<StoreMessage>;
 
@@ -30,7 +30,7 @@ export function requestSequence(moment: Moment): SequenceView {
   return drawSequence(moment, () => undefined);
 }
 
-function drawSequence(moment: Moment, describeOther: (message: StoreMessage) => Wording): SequenceView {
+function drawSequence(moment: Moment, describeOther: (message: StoreMessage) => CaptionOrText): SequenceView {
   const { nameOf, elements } = moment;
   const { idempotencyKeys } = storeParameters(moment.values);
   const rounds = roundsUntil(moment);
@@ -67,7 +67,7 @@ function drawSequence(moment: Moment, describeOther: (message: StoreMessage) => 
 }
 
 /** The operation that a message belongs to. With idempotency keys, several attempts have one number. */
-function findRound(rounds: readonly Round[], client: NodeId, serial: number, before: EventId): Round {
+function findRound(rounds: readonly ReplicaRound[], client: NodeId, serial: number, before: EventId): ReplicaRound {
   return rounds.findLast((round) => round.client === client && round.serial === serial && round.event < before)!;
 }
 
@@ -81,9 +81,9 @@ const deliveredRequests = scanner(
 );
 
 /** What replicas did about the writes that they answered at once, by the event that delivered the request. */
-function collectEffects(rounds: readonly Round[], { trace, step, nameOf }: Moment): Map<EventId, Caption> {
+function collectEffects(rounds: readonly ReplicaRound[], { trace, step, nameOf }: Moment): Map<EventId, Caption> {
   const effects = new Map<EventId, Caption>();
-  const applied = new Set<Round>();
+  const applied = new Set<ReplicaRound>();
   const row = emptyRow();
   for (const event of deliveredRequests({ trace, step })) {
     trace.read(event, row);
@@ -113,7 +113,7 @@ function contentsOf(replica: Replica, { nameOf }: Moment): string {
 }
 
 /** What a client knows of its last operation. */
-function knowledgeOf(id: NodeId, rounds: readonly Round[], moment: Moment): Wording {
+function knowledgeOf(id: NodeId, rounds: readonly ReplicaRound[], moment: Moment): CaptionOrText {
   const last = rounds.findLast(({ client }) => client === id);
   if (!last) return undefined;
   const { command, outcome } = last;

@@ -18,13 +18,13 @@ export interface Partition {
 }
 
 export type LostWrite = Extract<StoreNote, { readonly note: 'dropped' | 'overruled' | 'discarded' }>;
-export type Conflict = Extract<StoreNote, { readonly note: 'conflict' }>;
+export type ConflictNote = Extract<StoreNote, { readonly note: 'conflict' }>;
 
 /** The violations and losses in the run so far. */
-export interface Damage {
+export interface StoreDamage {
   readonly anomalies: readonly Anomaly[];
   readonly lost: readonly LostWrite[];
-  readonly conflicts: readonly Conflict[];
+  readonly conflicts: readonly ConflictNote[];
 }
 
 type Column = readonly [title: string, cellOf: (operations: readonly StoreOperation[]) => string];
@@ -36,7 +36,7 @@ type Column = readonly [title: string, cellOf: (operations: readonly StoreOperat
 export function tableOfSides(
   { groups, from, to }: Partition,
   operations: readonly StoreOperation[],
-  { anomalies, lost, conflicts }: Damage,
+  { anomalies, lost, conflicts }: StoreDamage,
   placeOf: (client: NodeId) => string | undefined,
 ): TableView | undefined {
   const sides = groups.flatMap((group) => {

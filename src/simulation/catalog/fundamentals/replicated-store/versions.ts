@@ -6,7 +6,7 @@ import type { PicturedMoment } from '../../kit/definition.ts';
 import { notesUntil } from '../../kit/notes.ts';
 import { storeCluster } from './cluster.ts';
 import { keyOf } from './operations.ts';
-import type { Round } from './rounds.ts';
+import type { ReplicaRound } from './rounds.ts';
 import { formatTimestamp, stampOf } from './view.ts';
 
 type Moment = PicturedMoment<StoreMessage>;
@@ -22,7 +22,7 @@ export function storeVersions(moment: Moment): ClusterView {
 }
 
 /** An overruled write is never stored. Its replica's clock tells its timestamp, unless the clock has been set since. */
-function findOverruledStamp(round: Round, moment: Moment): string | undefined {
+function findOverruledStamp(round: ReplicaRound, moment: Moment): string | undefined {
   const overruled = notesUntil<StoreNote>(moment).find(
     ({ note }) => note.note === 'overruled' && keyOf(note) === keyOf(round),
   );

@@ -9,7 +9,7 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import { flawIn } from '../../kit/common-parameters.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { deliveriesUntil } from '../../kit/deliveries.ts';
-import { buildSequenceView, type Wording } from '../../kit/views/sequence.ts';
+import { buildSequenceView, type CaptionOrText } from '../../kit/views/sequence.ts';
 import { sqlParameters } from './parameters.ts';
 import { mapOf, rowCount, shortLabel } from './view.ts';
 
@@ -56,7 +56,7 @@ export function drawSqlSequence(moment: PicturedMoment<SqlMessage>): SequenceVie
   });
 }
 
-function statusOf(node: Node<SqlMessage>, latestMap: number): Wording {
+function statusOf(node: Node<SqlMessage>, latestMap: number): CaptionOrText {
   const holding = holdingOn(node.disk);
   if (holding) return `${shardName(holding.shard)}: ${rowCount(holding.rows.length)}`;
   const version = mapOf(node)?.version;

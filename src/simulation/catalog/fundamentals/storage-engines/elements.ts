@@ -5,7 +5,7 @@ import { StorageEngine } from './model/engine.ts';
 import type { StorageMessage } from './model/messages.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { TracedMoment } from '../../kit/definition.ts';
-import { samplesSince, seriesOver, type Line } from '../../kit/series.ts';
+import { samplesSince, seriesOver, type SeriesLine } from '../../kit/series.ts';
 import { tabulateVersions } from './places.ts';
 import { readAmplification, spaceAmplification, writeAmplification, type Engine } from './amplification.ts';
 
@@ -19,7 +19,7 @@ export function elementsOfStorage({
     return { comesFirst: true, tables: engines.map(tabulateVersions) };
   const seconds =
     clients instanceof StorageClients ? clients.dealings.map(({ state }) => samplesSince(state.past, since)) : [];
-  const seriesOf = (shared: Omit<Line, 'name'>, valueOf: (second: ClientSecond) => number): SeriesView[] =>
+  const seriesOf = (shared: Omit<SeriesLine, 'name'>, valueOf: (second: ClientSecond) => number): SeriesView[] =>
     engines.map(({ label }, index) => seriesOver(seconds[index] ?? [], { ...shared, name: label }, valueOf));
   return {
     comesFirst: true,

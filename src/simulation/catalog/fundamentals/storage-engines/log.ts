@@ -10,7 +10,7 @@ import { findLatestDeliveries } from '../../kit/deliveries.ts';
 import { whole } from '../../kit/format.ts';
 import { describeOutage } from '../../kit/outages.ts';
 import { samplesSince } from '../../kit/series.ts';
-import { inOrder, logLabel, logView, nodeRow, type Box } from '../../kit/views/log.ts';
+import { inOrder, logLabel, logView, nodeRow, type UnplacedRecord } from '../../kit/views/log.ts';
 import { writeAmplification } from './amplification.ts';
 import { versionText } from './view.ts';
 
@@ -87,7 +87,7 @@ export function drawWriteAheadLog(moment: Moment): LogView {
     .flat()
     .slice(-COLUMNS.writes);
   const nameOf = ({ key, version }: Write): string => `k${key}: ${versionText(version)}`;
-  const cached = writes.map((write): Box => {
+  const cached = writes.map((write): UnplacedRecord => {
     if (write.version > log.length) return { ...logLabel(nameOf(write), 'bad', 'lost: never synced'), state: 'void' };
     return write.version > syncedLength ? logLabel(nameOf(write), 'warning', 'not synced') : logLabel(nameOf(write));
   });

@@ -1,6 +1,6 @@
 /** What a click on the application or an engine offers. */
 import type { Offers } from '../../../../shared/contract/simulation/offers.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { dialOf, requestsOf } from '../../kit/offers.ts';
@@ -8,7 +8,7 @@ import { dialOf, requestsOf } from '../../kit/offers.ts';
 export function offersOfStorage(
   { id, name }: Node<unknown>,
   { values }: PicturedMoment<unknown>,
-  told: readonly Command[],
+  told: readonly NodeCommand[],
 ): Offers {
   if (name === 'lsm') return {};
   if (name === 'btree') return requestsOf({ 'Take a checkpoint': 'checkpoint' });

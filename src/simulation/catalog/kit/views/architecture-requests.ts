@@ -25,7 +25,7 @@ const LOSSES: ReadonlySet<number> = new Set([
 ]);
 
 /** What an event means for a request. A message without a `text` moves through the picture, but gets no number. */
-export interface Mark {
+export interface RequestEvent {
   /** Any key that is unique in the run. By default, an event belongs to the same request as its cause. */
   readonly request?: string;
   /** An event that concerns all requests, such as an election. It is listed apart from their steps. */
@@ -58,8 +58,8 @@ interface Setting<Note> {
   readonly earlier: readonly Pick<Noted<Note>, 'node' | 'note'>[];
 }
 
-export type Way<Note = unknown> = Setting<Note> & { readonly from: NodeId; readonly to: NodeId };
-export type Place<Note = unknown> = Setting<Note> & { readonly node: NodeId };
+export type RequestOnLink<Note = unknown> = Setting<Note> & { readonly from: NodeId; readonly to: NodeId };
+export type RequestAtNode<Note = unknown> = Setting<Note> & { readonly node: NodeId };
 
 /** A model's own event, or nodes that crashed or restarted at one instant. */
 export type Happening = { readonly at: Micros } & (
@@ -69,12 +69,12 @@ export type Happening = { readonly at: Micros } & (
 
 /** Each event is described once, so these may depend on nothing but their arguments. Undefined hides an event. */
 export interface RequestLook<Message, Note> {
-  markMessage(message: Message, way: Way<Note>): Mark | undefined;
-  markNote(note: Note, place: Place<Note>): Mark | undefined;
-  markCommand?(command: string, place: Place<Note>): Mark | undefined;
+  markMessage(message: Message, way: RequestOnLink<Note>): RequestEvent | undefined;
+  markNote(note: Note, place: RequestAtNode<Note>): RequestEvent | undefined;
+  markCommand?(command: string, place: RequestAtNode<Note>): RequestEvent | undefined;
 }
 
-interface Marked extends Mark {
+interface Marked extends RequestEvent {
   readonly id: EventId;
   readonly node: NodeId;
   readonly receiver: NodeId | undefined;
@@ -99,7 +99,7 @@ class Scan<Note> {
   /** The request of each event that has been read. */
   private readonly owners: (Followed | undefined)[] = [];
 
-  readUntil(end: EventId, trace: TraceView, markOf: (row: EventRow) => Mark | undefined): void {
+  readUntil(end: EventId, trace: TraceView, markOf: (row: EventRow) => RequestEvent | undefined): void {
     const row = emptyRow();
     for (let event = this.owners.length; event < end; event++) {
       trace.read(event, row);
@@ -142,7 +142,11 @@ class Scan<Note> {
         marks.push({ id, node, receiver: undefined, ends: ABANDONED });
   }
 
-  private ownerOf(event: EventId, { cause, node }: EventRow, { request, begins }: Mark = {}): Followed | undefined {
+  private ownerOf(
+    event: EventId,
+    { cause, node }: EventRow,
+    { request, begins }: RequestEvent = {},
+  ): Followed | undefined {
     if (begins === undefined) return request === undefined ? this.owners[cause] : this.keyed.get(request);
     const begun: Followed = { id: event, title: begins, client: node, marks: [] };
     this.requests.push(begun);

@@ -2,7 +2,7 @@
 import type {
   About,
   ArchitectureView,
-  Box,
+  ArchitectureBox,
   Service,
   ServiceEvent,
   Sketch,
@@ -13,7 +13,7 @@ import type { Remark, Tone } from '../../../../shared/contract/simulation/views/
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { formatDuration, inWords } from '../format.ts';
-import { requestTracer, type Happening, type Mark, type RequestLook } from './architecture-requests.ts';
+import { requestTracer, type Happening, type RequestEvent, type RequestLook } from './architecture-requests.ts';
 
 /** More boxes are counted instead of named. */
 const MAX_NAMED = 2;
@@ -21,26 +21,26 @@ const MAX_NAMED = 2;
 export const THREE_ZONES = ['Zone A', 'Zone B', 'Zone C'];
 
 /** Boxes of one kind should share the same `about` object, which is then sent once. */
-export type BoxLook = Omit<Box, 'name' | 'about' | 'status' | 'trouble'> & { readonly about: About };
+export type BoxLook = Omit<ArchitectureBox, 'name' | 'about' | 'status' | 'trouble'> & { readonly about: About };
 
 /** The part of a box that changes during a run. */
-export type BoxState = Pick<Box, 'isLeader' | 'remark' | 'items'>;
+export type BoxState = Pick<ArchitectureBox, 'isLeader' | 'remark' | 'items'>;
 
 /** The mark of something that is no step of a request. */
-export const serviceEvent = (text: string, tone: Tone = 'plain'): Mark => ({ event: { text, tone } });
+export const serviceEvent = (text: string, tone: Tone = 'plain'): RequestEvent => ({ event: { text, tone } });
 
 export const remarking = (text: string, tone: Tone = 'plain'): BoxState => ({ remark: { text, tone } });
 
 /** Makes a box outside the zones, or one for each zone. */
 export function boxesOf(stateOf: (node: NodeId) => BoxState) {
-  const box = (node: NodeId, icon: Box['icon'], about: About): BoxLook => ({
+  const box = (node: NodeId, icon: ArchitectureBox['icon'], about: About): BoxLook => ({
     node,
     icon,
     about,
     zone: null,
     ...stateOf(node),
   });
-  const inEachZone = (nodes: readonly NodeId[], icon: Box['icon'], about: About): BoxLook[] =>
+  const inEachZone = (nodes: readonly NodeId[], icon: ArchitectureBox['icon'], about: About): BoxLook[] =>
     nodes.map((node, zone) => ({ ...box(node, icon, about), zone }));
   return { box, inEachZone };
 }
@@ -76,7 +76,7 @@ export function architectureView<Message, Note>(
       moment,
     );
     const { happenings, ...traced } = traceRequests(moment);
-    const complete = (box: BoxLook): Box => ({
+    const complete = (box: BoxLook): ArchitectureBox => ({
       ...box,
       name: moment.nameOf(box.node),
       about: abouts.indexOf(box.about),

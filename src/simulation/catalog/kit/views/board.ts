@@ -3,7 +3,7 @@ import type {
   BoardArrow,
   BoardView,
   Card,
-  Content,
+  CardBody,
   Grid,
   Shelf,
 } from '../../../../shared/contract/simulation/views/board.ts';
@@ -94,10 +94,10 @@ export function filledGrid(columns: number[], rows: readonly (readonly [height: 
 }
 
 /** A card's content: rows of records. */
-export const onShelves = (...shelves: Shelf[]): Content => ({ kind: 'shelves', shelves });
+export const onShelves = (...shelves: Shelf[]): CardBody => ({ kind: 'shelves', shelves });
 
 /** A card's content: other cards. */
-export const inGrid = (grid: Grid): Content => ({ kind: 'grid', grid });
+export const inGrid = (grid: Grid): CardBody => ({ kind: 'grid', grid });
 
 /** A label in one line. */
 export function remarkOf({ text, detail, tone }: LogLabel): Remark {

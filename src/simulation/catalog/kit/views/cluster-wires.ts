@@ -1,5 +1,5 @@
 /** Picks the messages between servers that the cluster view shows, and bundles equal ones. */
-import { MAX_WIRES, type Hop, type Wire } from '../../../../shared/contract/simulation/views/cluster.ts';
+import { MAX_WIRES, type ClusterHop, type MessageFan } from '../../../../shared/contract/simulation/views/cluster.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { Micros } from '../../../../engine/sim/time.ts';
 import type { Envelope, EventKind } from '../../../../engine/sim/trace.ts';
@@ -21,7 +21,7 @@ export interface WireLook<Message> {
   readonly linger: Micros;
 }
 
-const FATES: Partial<Record<EventKind, Hop['fate']>> = {
+const FATES: Partial<Record<EventKind, ClusterHop['fate']>> = {
   deliver: 'arrived',
   lose: 'lost',
   blocked: 'lost',
@@ -37,9 +37,9 @@ export function bundleWires<Message>(
   moment: TracedMoment<Message>,
   look: WireLook<Message>,
   columns: readonly NodeId[],
-): Wire[] {
-  const important = new Map<string, Wire>();
-  const routine = new Map<string, Wire>();
+): MessageFan[] {
+  const important = new Map<string, MessageFan>();
+  const routine = new Map<string, MessageFan>();
   for (const [{ id, from, to, message, sentAt, arrivesAt }, fate] of listLatestMessages(moment, look.linger)) {
     const [sender, receiver] = [columns.indexOf(from), columns.indexOf(to)];
     const described = sender >= 0 && receiver >= 0 ? look.describeMessage(message) : undefined;
@@ -72,7 +72,7 @@ export function bundleWires<Message>(
 function* listLatestMessages<Message>(
   { simulator, trace, step }: TracedMoment<Message>,
   linger: Micros,
-): Generator<[Envelope<Message>, Hop['fate']]> {
+): Generator<[Envelope<Message>, ClusterHop['fate']]> {
   for (const envelope of simulator.messagesInFlight().toReversed())
     yield [envelope, simulator.network.isBlocked(envelope.from, envelope.to) ? 'lost' : 'in flight'];
   for (let event = trace.eventsUntil(step) - 1; event >= 0; event--) {

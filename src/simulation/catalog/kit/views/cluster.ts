@@ -12,7 +12,7 @@ import { MILLISECOND } from '../../../../engine/sim/time.ts';
 import type { EventId } from '../../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { inWords } from '../format.ts';
-import { largestReach, type Condition } from '../quorum-reach.ts';
+import { largestReach, type NodeCondition } from '../quorum-reach.ts';
 import { dividersOf, listFaults, sayOffset, splitIntoSides, type Sides } from './cluster-faults.ts';
 import { bundleWires, type WireLook } from './cluster-wires.ts';
 
@@ -23,7 +23,7 @@ const MAX_ROWS = 16;
 const SIMULTANEOUS = 50 * MILLISECOND;
 
 /** A server's reply to a request. */
-export interface Answer {
+export interface ServerReply {
   readonly node: NodeId;
   readonly text: string;
   readonly counts: boolean;
@@ -37,7 +37,7 @@ export interface ClusterRequest extends Pick<RequestRow, 'text' | 'result' | 'da
   readonly latest?: EventId;
   /** The server that handles it. */
   readonly node: NodeId;
-  readonly answers: readonly Answer[];
+  readonly answers: readonly ServerReply[];
 }
 
 /** A request that no server has taken yet. It stays at the end of the history. */
@@ -148,7 +148,7 @@ function describeSide(member: NodeId, { simulator: { nodes, network } }: Picture
   const isCut = (from: NodeId, to: NodeId): boolean => network.isBlocked(from, to);
   const side = splitIntoSides(all, isCut).find((members) => members.includes(member))!;
   if (2 * side.length <= all.length) return `Cut off: ${side.length} of ${all.length}`;
-  const conditionOf = (node: NodeId): Condition => nodes[node]!.status;
+  const conditionOf = (node: NodeId): NodeCondition => nodes[node]!.status;
   const { length } = largestReach({ leaders: side, members: side, conditionOf, isCut });
   const share = `${length} of ${all.length}${length < side.length ? ' reachable' : ''}`;
   return `${2 * length > all.length ? 'Majority' : 'No majority'}: ${share}`;

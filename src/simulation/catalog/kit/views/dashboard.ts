@@ -1,5 +1,5 @@
 /** Builds a board that looks like an operator's dashboard: a graph for each metric, with a letter for each change. */
-import type { BoardView, Card, Graph } from '../../../../shared/contract/simulation/views/board.ts';
+import type { BoardView, Card, MetricGraph } from '../../../../shared/contract/simulation/views/board.ts';
 import { letterAt } from '../../../../shared/util/text.ts';
 import type { Chart } from '../../../../shared/contract/simulation/views/traffic.ts';
 import { SECOND, type Micros } from '../../../../engine/sim/time.ts';
@@ -7,7 +7,7 @@ import type { PicturedMoment } from '../definition.ts';
 import { downsample, type Points } from '../series.ts';
 import { boardView } from './board.ts';
 
-export interface Metric extends Pick<Graph, 'unit' | 'limit'> {
+export interface Metric extends Pick<MetricGraph, 'unit' | 'limit'> {
   readonly title: string;
   /** One or two lines, by name. A single line needs no name. */
   readonly lines: Readonly<Record<string, Points>>;

@@ -4,11 +4,11 @@ import type { LogArrow, LogRow, LogView } from '../../../../shared/contract/simu
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { isDelayed } from './delays.ts';
-import { logView, nodeRow, type Box, type LogSketch } from './log.ts';
+import { logView, nodeRow, type UnplacedRecord, type LogSketch } from './log.ts';
 
 export interface ReplicaLook<Message> extends Partial<Pick<LogSketch, 'clients' | 'axis' | 'legend' | 'width'>> {
   /** An entry that isn't settled is drawn open. */
-  boxOf(entry: LogEntryView, server: Node<Message>): Box;
+  boxOf(entry: LogEntryView, server: Node<Message>): UnplacedRecord;
   /** A server's role, markers and result. Entry 1 is in column 0, so `cursor(n, …)` stands after entry n. */
   rowOf?(server: Node<Message>): Partial<LogRow>;
   /** The indices of the entries that a message carries. */

@@ -12,14 +12,14 @@ import type { RunMoment } from '../definition.ts';
 import { isCutOff } from '../outages.ts';
 
 /** A record that has no column yet. */
-export type Box = Omit<LogRecord, 'column'>;
+export type UnplacedRecord = Omit<LogRecord, 'column'>;
 
 export function logLabel(text: string, tone: Tone = 'plain', detail = ''): LogLabel {
   return { text, tone, ...(detail !== '' && { detail }) };
 }
 
 /** Puts boxes in consecutive columns. */
-export function inOrder(boxes: readonly Box[], first = 0): LogRecord[] {
+export function inOrder(boxes: readonly UnplacedRecord[], first = 0): LogRecord[] {
   return boxes.map((box, index) => ({ ...box, column: first + index }));
 }
 

@@ -12,7 +12,7 @@ import type { SimulationDefinition, TracedMoment } from '../definition.ts';
 import { isRoutineLoss, isRoutineMessage, isNotableStep, type RoutineRules } from '../routine.ts';
 import { findSenderFate } from '../stopped.ts';
 
-export type Narrator<Message> = RoutineRules<Message> & Pick<SimulationDefinition<Message>, 'narrate'>;
+export type NarrationRules<Message> = RoutineRules<Message> & Pick<SimulationDefinition<Message>, 'narrate'>;
 
 interface Scan {
   /** How many events have been read. */
@@ -29,7 +29,7 @@ const scans = new WeakMap<TraceView, Scan>();
 /** The nodes that were named from an event up to the moment. Those of the latest sentence are always among them. */
 export function listMentioned<Message>(
   moment: TracedMoment<Message>,
-  words: Narrator<Message>,
+  words: NarrationRules<Message>,
   since: EventId,
 ): NodeId[] {
   const { trace, step } = moment;
@@ -54,7 +54,7 @@ export function listMentioned<Message>(
 /** Finds the nodes that an event's sentence names. Returns undefined if the event isn't narrated. */
 function findNamed<Message>(
   event: TraceEvent,
-  words: Narrator<Message>,
+  words: NarrationRules<Message>,
   { trace, simulator, nameOf }: TracedMoment<Message>,
 ): NodeId[] | undefined {
   const { kind, payload } = event;

@@ -9,7 +9,7 @@ import type {
   NetworkView,
   Reasoning as ShownReasoning,
   TableRow,
-  Tally,
+  VoteTally,
 } from '../../../../shared/contract/simulation/views/network.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import { waitsAtNode } from '../../../../engine/sim/objections.ts';
@@ -18,19 +18,19 @@ import { emptyRow, EVENT_CODES, EVENT_KINDS, type Envelope, type EventKind } fro
 import { maxFlights } from '../../../../shared/util/max-flights.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { isRoutineLoss, isRoutineMessage, type RoutineRules } from '../routine.ts';
-import { buildStory, type Story } from './story.ts';
+import { buildStory, type OperationStory } from './story.ts';
 
 export type NodeLook = Omit<NetworkNode, 'node' | 'name' | 'kind' | 'status'>;
 
 declare const checked: unique symbol;
 
 /** A line of a card with ✓ or ✗. The type is branded, so only `check` can create one. */
-export type Check = Remark & { readonly [checked]: true };
-export type Statement = Remark & { tone: 'plain' | 'active' | 'warning' };
-export type Line = Omit<ShownReasoning['lines'][number], 'tone'> & (Check | Statement);
+export type CheckedLine = Remark & { readonly [checked]: true };
+export type PlainLine = Remark & { tone: 'plain' | 'active' | 'warning' };
+export type ReasoningLine = Omit<ShownReasoning['lines'][number], 'tone'> & (CheckedLine | PlainLine);
 
 /** A card that explains a node's decision. Its type rejects a ✓ or ✗ that `check` didn't compute. */
-export type Reasoning = Omit<ShownReasoning, 'lines'> & { lines: Line[] };
+export type Reasoning = Omit<ShownReasoning, 'lines'> & { lines: ReasoningLine[] };
 
 export interface NetworkOptions<Message> extends Partial<
   Pick<NetworkView, 'tiers' | 'groups' | 'voters' | 'quorums' | 'waits' | 'table' | 'legend'>
@@ -39,7 +39,7 @@ export interface NetworkOptions<Message> extends Partial<
   readonly words: RoutineRules<Message>;
   readonly reasoning?: Reasoning | undefined;
   /** The latest operation, whose decisive messages stay in the picture. */
-  readonly story?: Story | undefined;
+  readonly story?: OperationStory | undefined;
   /** Describes how a node is drawn. Returning undefined leaves the node out of the picture. */
   describeNode(node: Node<Message>): NodeLook | undefined;
   /** Returns a message's short label. A message without one is drawn as a plain dot, like a heartbeat. */
@@ -122,12 +122,16 @@ export function remark(text: string, tone: Tone = 'plain'): Remark {
 type Computed<Condition extends boolean> = boolean extends Condition ? Condition : never;
 
 /** The only way to put ✓ or ✗ on a card. The condition has to come from the run, and both outcomes need words. */
-export function check<Condition extends boolean>(holds: Computed<Condition>, passed: string, failed: string): Check {
-  return (holds ? remark(passed, 'good') : remark(failed, 'bad')) as Check;
+export function check<Condition extends boolean>(
+  holds: Computed<Condition>,
+  passed: string,
+  failed: string,
+): CheckedLine {
+  return (holds ? remark(passed, 'good') : remark(failed, 'bad')) as CheckedLine;
 }
 
 /** A line of a card that claims no check: a rule, a consequence (`active`), or something at risk (`warning`). */
-export function say(text: string, tone: Statement['tone'] = 'plain'): Statement {
+export function say(text: string, tone: PlainLine['tone'] = 'plain'): PlainLine {
   return { text, tone };
 }
 
@@ -221,7 +225,7 @@ function findRecentLosses<Message>({ trace, step, simulator }: PicturedMoment<Me
  * Builds a tally of answers, which gets a ✓ once it has as many as it needs.
  * @param countText the answers so far in words, such as "2 votes"
  */
-export function buildTally(yes: number, total: number, needs: number, countText: string): Tally {
+export function buildTally(yes: number, total: number, needs: number, countText: string): VoteTally {
   return { yes, no: 0, total, needs, text: yes >= needs ? `${countText} ✓` : `${countText}, needs ${needs}` };
 }
 

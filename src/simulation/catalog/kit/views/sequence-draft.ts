@@ -3,7 +3,7 @@
  * and what a message causes where it arrives. Each lifeline keeps the order of its own events, and nothing that follows
  * a crash is drawn above it.
  */
-import type { SequenceArrow, LaneState, Mark } from '../../../../shared/contract/simulation/views/sequence.ts';
+import type { SequenceArrow, LaneState, LifelineMark } from '../../../../shared/contract/simulation/views/sequence.ts';
 import type { Remark, Tone } from '../../../../shared/contract/simulation/views/tone.ts';
 import { MILLISECOND, type Micros } from '../../../../engine/sim/time.ts';
 
@@ -21,7 +21,7 @@ export interface Caption {
   /** The lifeline's state from this change of state until the next one. The default is `up`. */
   readonly state?: LaneState;
   /** The timestamp of an event that a logical clock has stamped. */
-  readonly stamped?: Pick<Mark, 'stamp' | 'concurrentWith'>;
+  readonly stamped?: Pick<LifelineMark, 'stamp' | 'concurrentWith'>;
 }
 
 export interface DraftRow {

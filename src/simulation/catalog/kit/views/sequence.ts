@@ -21,7 +21,7 @@ import { finishRows, phraseOf } from './sequence-rows.ts';
 export type { Caption };
 
 /** A caption, or only its text. Undefined hides the event. */
-export type Wording = Caption | string | undefined;
+export type CaptionOrText = Caption | string | undefined;
 
 /** Where and when something happens. For a message, `node` is the sender. */
 export interface Occasion {
@@ -30,7 +30,7 @@ export interface Occasion {
   readonly node: NodeId;
 }
 
-type Describer<Item, Context> = (item: Item, context: Context) => Wording;
+type Describer<Item, Context> = (item: Item, context: Context) => CaptionOrText;
 
 type NameIn<Item, Tag extends string> = Item extends Readonly<Record<Tag, infer Name extends string>> ? Name : never;
 
@@ -55,7 +55,7 @@ export interface SequenceOptions<Message, Note> {
   /** The lanes from left to right, unless the scene picks nodes. By default, the clients come before the servers. */
   readonly lanes?: readonly (NodeId | LaneGroup)[];
   /** What a node holds now, for the foot of its lifeline. A group shows the first that it finds. */
-  status?(node: Node<Message>): Wording;
+  status?(node: Node<Message>): CaptionOrText;
   /** Steps to mark as damage, such as those of violations. A caption's remark can do the same. */
   readonly damage?: readonly { readonly step: number; readonly text: string }[];
 }
@@ -116,7 +116,7 @@ function collectCaptions<Message, Note>(
   laneOf: Excerpt['laneOf'],
 ): Pick<Excerpt, 'firstStep' | 'captions'> {
   const row = emptyRow();
-  const wordingOf = (event: EventId): Wording => {
+  const wordingOf = (event: EventId): CaptionOrText => {
     trace.read(event, row);
     const { node, target: to, detail, time: at } = row;
     const kind = EVENT_KINDS[row.code];
@@ -148,14 +148,14 @@ function lookUp<Item, Tag extends string, Context>(
   tag: Tag,
   item: Item,
   context: Context,
-): Wording {
+): CaptionOrText {
   if (typeof describers === 'function') return describers(item, context);
   // Each entry expects its own type of item, and is only looked up for that type.
   const table = describers as Readonly<Record<string, Describer<Item, Context> | undefined>>;
   return table[(item as Record<Tag, string>)[tag]]?.(item, context);
 }
 
-function captionOf(wording: Wording): Caption | undefined {
+function captionOf(wording: CaptionOrText): Caption | undefined {
   return typeof wording === 'string' ? { text: wording } : wording;
 }
 

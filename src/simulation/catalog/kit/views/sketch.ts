@@ -1,6 +1,6 @@
 /** What the sketches of services have in common. Each zone is a lane, so a retry through another zone crosses nothing. */
 import type {
-  Box,
+  ArchitectureBox,
   Service,
   Sketch,
   RequestStep,
@@ -12,10 +12,10 @@ import type { Tone } from '../../../../shared/contract/simulation/views/tone.ts'
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { boardView, filledGrid, idOf, inGrid, nodeCard, type BoardSketch } from './board.ts';
-import { listMentioned, type Narrator } from './mentions.ts';
+import { listMentioned, type NarrationRules } from './mentions.ts';
 
 /** A message of a request that has arrived or is lost. */
-export interface Hop extends Pick<RequestStep, 'attempt' | 'tone' | 'word'> {
+export interface RequestHop extends Pick<RequestStep, 'attempt' | 'tone' | 'word'> {
   readonly sender: NodeId;
   readonly receiver: NodeId;
   readonly isLost: boolean;
@@ -31,7 +31,7 @@ export function buildSketch<Message>(
     supporting,
     ...parts
   }: BoardSketch<Message> &
-    Omit<Sketch, 'board' | 'paths' | 'subject'> & { readonly messages?: { readonly words: Narrator<Message> } },
+    Omit<Sketch, 'board' | 'paths' | 'subject'> & { readonly messages?: { readonly words: NarrationRules<Message> } },
   pathOf: (request: TracedRequest) => readonly BoardArrow[],
 ): Sketch {
   const icons = new Map(tiers.flatMap(({ boxes }) => boxes.map(({ node, icon }) => [node, icon] as const)));
@@ -94,7 +94,7 @@ export function supportingPart(nodes: readonly NodeId[], ...others: string[]): S
   return { nodes: [...nodes], cards: [...nodes.map(idOf), ...others] };
 }
 
-export function hopsOf({ steps }: TracedRequest): Hop[] {
+export function hopsOf({ steps }: TracedRequest): RequestHop[] {
   return steps.flatMap(({ arrows, attempt, tone, word }) =>
     arrows.flatMap(({ fate, ...ends }) =>
       fate === 'in flight' ? [] : { ...ends, attempt, tone, isLost: fate === 'lost', ...(word && { word }) },
@@ -102,7 +102,7 @@ export function hopsOf({ steps }: TracedRequest): Hop[] {
   );
 }
 
-export function findBox({ tiers }: Service, node: NodeId): Box | undefined {
+export function findBox({ tiers }: Service, node: NodeId): ArchitectureBox | undefined {
   return tiers.flatMap(({ boxes }) => boxes).find((box) => box.node === node);
 }
 

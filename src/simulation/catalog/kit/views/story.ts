@@ -4,7 +4,7 @@
  */
 import type {
   Majority,
-  Story as ShownStory,
+  NetworkStory as ShownStory,
   StoryArrow,
 } from '../../../../shared/contract/simulation/views/network.ts';
 import type { Tone } from '../../../../shared/contract/simulation/views/tone.ts';
@@ -29,7 +29,7 @@ export interface StoryStep {
   readonly boldLabel?: string;
 }
 
-export interface Story {
+export interface OperationStory {
   readonly title: string;
   /** A step with nothing to draw is left out. */
   readonly steps: readonly (StoryStep | false | undefined)[];
@@ -43,7 +43,7 @@ const PRECEDENCE = ['arrived', 'lost', 'in flight'] as const;
 
 /** Returns undefined if no step has anything to draw. @param drawn the nodes in the picture */
 export function buildStory(
-  { title, steps, majority }: Story,
+  { title, steps, majority }: OperationStory,
   drawn: readonly NodeId[],
   nameOf: NameOf,
 ): ShownStory | undefined {

@@ -1,5 +1,5 @@
 /** The chart of a traffic view, and the events that explain its turns. */
-import type { Chart, Mark } from '../../../../shared/contract/simulation/views/traffic.ts';
+import type { Chart, RequestMark } from '../../../../shared/contract/simulation/views/traffic.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../../engine/sim/time.ts';
 import type { EventKind, TraceEvent } from '../../../../engine/sim/trace.ts';
@@ -10,7 +10,7 @@ import { groupMeans, groupSize, listedSince } from '../series.ts';
 
 const MAX_EVENTS = 12;
 
-type LayerSketch<Sample> = readonly [mark: Mark, name: string, valueOf: (sample: Sample) => number];
+type LayerSketch<Sample> = readonly [mark: RequestMark, name: string, valueOf: (sample: Sample) => number];
 
 interface ChartSketch<Sample> extends Partial<Pick<Chart, 'unit' | 'limit' | 'peak' | 'events'>> {
   readonly title: string;

@@ -4,7 +4,7 @@ import type {
   Branch,
   Branches,
   Group,
-  Mark,
+  RequestMark,
   Meter,
   Pool,
   Station,
@@ -17,7 +17,7 @@ import type { RunMoment } from '../definition.ts';
 import { whole } from '../format.ts';
 
 /** An amount of things, with the words that follow the number. */
-export type Counted = readonly [mark: Mark, amount: number, words: string];
+export type Counted = readonly [mark: RequestMark, amount: number, words: string];
 
 export const MAX_CELLS = 50;
 const MAX_BRANCHES = 10;
@@ -108,7 +108,7 @@ export function pool(kind: Pool['kind'], title: string, ...counts: readonly Coun
   const isScaled = kind === 'slots' && total > MAX_CELLS;
   // A queue's length changes all the time, so it has no scale that would stay long enough to be read.
   const perCell = isScaled ? Math.ceil(total / MAX_CELLS) : Math.max(1, total / MAX_CELLS);
-  const cells: Mark[] = [];
+  const cells: RequestMark[] = [];
   let counted = 0;
   for (const [index, { mark, amount }] of groups.entries()) {
     counted += amount;
@@ -124,7 +124,7 @@ export function pool(kind: Pool['kind'], title: string, ...counts: readonly Coun
 export function boundedQueue(title: string, limit: number, ...counts: readonly Counted[]): Pool {
   const queue = pool('queue', limit === Infinity ? title : `${title} (limit ${limit})`, ...counts);
   if (limit >= MAX_CELLS) return queue;
-  const free = Array.from({ length: Math.max(0, limit - queue.cells.length) }, (): Mark => 'absent');
+  const free = Array.from({ length: Math.max(0, limit - queue.cells.length) }, (): RequestMark => 'absent');
   return { ...queue, cells: [...queue.cells, ...free], isShort: true };
 }
 
@@ -150,7 +150,7 @@ export function partition(name: string, rate: number, limit: number, note = ''):
 }
 
 /** Branches against a common limit. Of too many, it keeps the busiest, and a row for the busiest of the rest. */
-export function branches(limit: string, all: readonly Branch[], excess: Mark = 'rejected'): Branches {
+export function branches(limit: string, all: readonly Branch[], excess: RequestMark = 'rejected'): Branches {
   const part = { kind: 'branches', limit, excess } as const;
   if (all.length <= MAX_BRANCHES) return { ...part, branches: [...all] };
   const rest = all.toSorted((one, other) => other.load - one.load).slice(MAX_BRANCHES - 1);

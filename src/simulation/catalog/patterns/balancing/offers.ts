@@ -1,6 +1,6 @@
 /** What a click on a load balancer or a server offers. */
 import type { Offers } from '../../../../shared/contract/simulation/offers.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { dialOf, findLatestArgument, listSinceCrash, requestsOf } from '../../kit/offers.ts';
@@ -9,7 +9,7 @@ import { MILLISECOND } from '../../../../engine/sim/time.ts';
 export function offersOfBalancing(
   { id, name, kind }: Node<unknown>,
   moment: PicturedMoment<unknown>,
-  told: readonly Command[],
+  told: readonly NodeCommand[],
 ): Offers {
   const { values } = moment;
   const commands = listSinceCrash(id, moment, told);

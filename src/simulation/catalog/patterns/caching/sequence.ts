@@ -5,7 +5,7 @@ import { versionIn } from './model/database.ts';
 import type { CachingMessage, CachingNote, Lookup, Row } from './model/messages.ts';
 import { CACHE, DATABASE } from './model/system.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
-import { buildSequenceView, type Wording } from '../../kit/views/sequence.ts';
+import { buildSequenceView, type CaptionOrText } from '../../kit/views/sequence.ts';
 import { USERS, WEB_SERVERS } from './elements.ts';
 
 /** The key whose versions stand below the lifelines. */
@@ -51,7 +51,7 @@ function describeLookup({ kind, read }: Lookup): string {
   return kind === 'miss' && read.lease !== null ? 'miss, with a lease' : kind;
 }
 
-function describeEntry(cached: number | undefined, stored: number): Wording {
+function describeEntry(cached: number | undefined, stored: number): CaptionOrText {
   if (cached === undefined) return 'empty';
   return cached < stored ? { text: `has v${cached}: stale`, tone: 'bad' } : `has v${cached}`;
 }

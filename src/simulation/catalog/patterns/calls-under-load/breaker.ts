@@ -1,5 +1,5 @@
 /** Describes a circuit breaker: its state, and the results that it goes by. */
-import type { Breaker, Mark } from '../../../../shared/contract/simulation/views/traffic.ts';
+import type { Breaker, RequestMark } from '../../../../shared/contract/simulation/views/traffic.ts';
 import type { CallsMessage } from './model/messages.ts';
 import { BREAKER, type BreakerNote } from '../../../../engine/queueing/breaker.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
@@ -11,14 +11,14 @@ import { hasBreaker, isCaller } from './view.ts';
 
 const TONES = { closed: 'plain', open: 'bad', 'half-open': 'warning' } as const;
 
-const repeat = (count: number, mark: Mark): Mark[] => Array.from({ length: count }, () => mark);
+const repeat = (count: number, mark: RequestMark): RequestMark[] => Array.from({ length: count }, () => mark);
 
 /** The breaker around a node's calls; undefined if it has none. */
 export function drawBreaker(moment: TracedMoment<CallsMessage>, node: NodeId): Breaker | undefined {
   const { life } = moment.simulator.nodes[node]!;
   if (!isCaller(life) || !hasBreaker(life)) return undefined;
   const { condition } = life.breaker.state;
-  const describe = (results: readonly Mark[], places: number, note: string): Breaker => ({
+  const describe = (results: readonly RequestMark[], places: number, note: string): Breaker => ({
     state: condition.kind,
     status: status(TONES[condition.kind], `Breaker ${condition.kind}`),
     results: [...results, ...repeat(places - results.length, 'idle')],

@@ -11,13 +11,13 @@ import type { TracedMoment } from '../../kit/definition.ts';
 import { formatDuration } from '../../kit/format.ts';
 import { failedIn, secondsShown } from '../../kit/tallies.ts';
 import { buildChart, listChartEvents, withTotal } from '../../kit/views/traffic-chart.ts';
-import { COHORT_SPAN, buildCohorts, type Cohort, type Outcome } from './outcomes.ts';
+import { COHORT_SPAN, buildCohorts, type Cohort, type CallOutcome } from './outcomes.ts';
 import { blockedIn } from './rates.ts';
 
 type Moment = TracedMoment<CallsMessage>;
 
 const shareOf =
-  (outcome: Outcome) =>
+  (outcome: CallOutcome) =>
   (cohort: Cohort): number =>
     cohort[outcome] / Math.max(1, cohort.answered + cohort.fallback + cohort.failed + cohort.open);
 

@@ -1,6 +1,6 @@
 /** What a click on the callers, the service or its dependency offers. */
 import type { Offers } from '../../../../shared/contract/simulation/offers.ts';
-import type { Command } from '../../../../engine/scene/vocabulary.ts';
+import type { NodeCommand } from '../../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { dialOf, listSinceCrash } from '../../kit/offers.ts';
@@ -9,7 +9,7 @@ import { WORKERS } from './parameters.ts';
 export function offersOfCalls(
   { id, name }: Node<unknown>,
   moment: PicturedMoment<unknown>,
-  told: readonly Command[],
+  told: readonly NodeCommand[],
 ): Offers {
   const { values, nameOf } = moment;
   const amounts = {

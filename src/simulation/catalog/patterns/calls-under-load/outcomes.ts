@@ -12,10 +12,10 @@ import { listMessagesBetween } from '../../kit/views/traffic-messages.ts';
 
 type Moment = TracedMoment<CallsMessage>;
 const OUTCOMES = ['answered', 'fallback', 'failed', 'open'] as const;
-export type Outcome = (typeof OUTCOMES)[number];
+export type CallOutcome = (typeof OUTCOMES)[number];
 
 /** The calls that began in one interval. */
-export interface Cohort extends Record<Outcome, number> {
+export interface Cohort extends Record<CallOutcome, number> {
   readonly at: Micros;
 }
 
@@ -60,7 +60,7 @@ function countEndedCalls(moment: Moment, second: Second): readonly Cohort[] {
   const earliest = calls.reduce((time, { begun }) => Math.min(time, begun), at);
   const messages = listMessagesBetween(moment, earliest, at + SECOND);
   const complete = new Set(messages.flatMap(({ message }) => (message.type === 'results' ? message.attempts : [])));
-  const outcomeOf = ({ attempt, isPayment }: EndedCall): Outcome =>
+  const outcomeOf = ({ attempt, isPayment }: EndedCall): CallOutcome =>
     attempt === null ? 'failed' : isPayment || complete.has(attempt) ? 'answered' : 'fallback';
   const cohorts = Array.from(groupBy(calls, startOf), ([start, own]) => {
     const cohort = emptyCohort(start);

@@ -6,7 +6,7 @@ import { failedIn } from '../../kit/tallies.ts';
 import { messagesOfSecond } from '../../kit/views/traffic-messages.ts';
 import { fallbacksIn } from './outcomes.ts';
 
-export interface Rates extends Pick<Second, 'begun' | 'retries' | 'answered' | 'paid'> {
+export interface OutcomeRates extends Pick<Second, 'begun' | 'retries' | 'answered' | 'paid'> {
   /** Calls that failed for good. */
   readonly failed: number;
   /** New calls that the callers' breaker didn't let through. */
@@ -23,7 +23,7 @@ export interface Rates extends Pick<Second, 'begun' | 'retries' | 'answered' | '
 export const blockedIn = ({ begun, sent, retries }: Second): number => begun - (sent - retries);
 
 /** The rates of a completed second; all 0 before the first. The trace adds what the callers don't count. */
-export function measureRates(moment: TracedMoment<CallsMessage>, second: Second | undefined): Rates {
+export function measureRates(moment: TracedMoment<CallsMessage>, second: Second | undefined): OutcomeRates {
   const sent = { answers: 0, rejected: 0, lookups: 0, results: 0 };
   if (!second)
     return { ...sent, begun: 0, retries: 0, answered: 0, paid: 0, failed: 0, blocked: 0, late: 0, fallbacks: 0 };

@@ -9,8 +9,8 @@ import { formatDuration } from '../../../../engine/sim/time.ts';
 import type { Narration, PicturedMoment } from '../../kit/definition.ts';
 import { describeOutage } from '../../kit/outages.ts';
 import { toNarration } from '../../kit/situation.ts';
-import { measureRates, type Rates } from './rates.ts';
-import { hasBreaker, type Caller } from './view.ts';
+import { measureRates, type OutcomeRates } from './rates.ts';
+import { hasBreaker, type CallingNode } from './view.ts';
 import { METASTABLE, STABILITY } from './words.ts';
 
 type Moment = PicturedMoment<CallsMessage>;
@@ -34,9 +34,10 @@ export function situationOfCalls(moment: Moment): Narration | undefined {
   return explainDependency(moment, service, rates) ?? explainLoad(moment, service, rates);
 }
 
-const isTripped = (caller: Caller): boolean => hasBreaker(caller) && caller.breaker.state.condition.kind !== 'closed';
+const isTripped = (caller: CallingNode): boolean =>
+  hasBreaker(caller) && caller.breaker.state.condition.kind !== 'closed';
 
-function explainDependency(moment: Moment, service: QueueingService, rates: Rates): Narration | undefined {
+function explainDependency(moment: Moment, service: QueueingService, rates: OutcomeRates): Narration | undefined {
   const { simulator, nameOf } = moment;
   const node = simulator.nodes[DEPENDENCY];
   if (!node) return undefined;
@@ -66,7 +67,7 @@ function explainDependency(moment: Moment, service: QueueingService, rates: Rate
   return toNarration(trouble, `Each call to it blocks a worker until the answer or the timeout.${effect}`, STABILITY);
 }
 
-function explainLoad(moment: Moment, service: QueueingService, rates: Rates): Narration {
+function explainLoad(moment: Moment, service: QueueingService, rates: OutcomeRates): Narration {
   const name = moment.nameOf(SERVICE);
   const { begun, answered, late, rejected } = rates;
   if (hasBacklog(service) && late > answered)
@@ -95,7 +96,7 @@ function explainLoad(moment: Moment, service: QueueingService, rates: Rates): Na
   );
 }
 
-function describeRetries({ begun, retries }: Rates): string {
+function describeRetries({ begun, retries }: OutcomeRates): string {
   if (retries === 0) return '';
   return retries > begun ? ' Most of its load is retries.' : ' Retries add to the load.';
 }

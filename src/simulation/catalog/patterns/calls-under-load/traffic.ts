@@ -24,7 +24,7 @@ import {
 import { drawBreaker } from './breaker.ts';
 import { chartOfCalls } from './chart.ts';
 import { WORKERS } from './parameters.ts';
-import { measureRates, type Rates } from './rates.ts';
+import { measureRates, type OutcomeRates } from './rates.ts';
 
 type Moment = PicturedMoment<CallsMessage>;
 
@@ -46,7 +46,7 @@ export function drawCallsTraffic(moment: Moment): TrafficView {
   };
 }
 
-function callersOf(moment: Moment, clients: CallingClients | undefined, rates: Rates): Station {
+function callersOf(moment: Moment, clients: CallingClients | undefined, rates: OutcomeRates): Station {
   const budget = clients?.state.options.hasRetryBudget ? clients.budget.state : undefined;
   return stationOf(moment, CLIENTS, {
     icon: 'client',
@@ -57,12 +57,12 @@ function callersOf(moment: Moment, clients: CallingClients | undefined, rates: R
 }
 
 /** A call only fails after its last retry, but its caller is in trouble long before. */
-function experienceOf({ begun, answered, failed, retries }: Rates): Remark {
+function experienceOf({ begun, answered, failed, retries }: OutcomeRates): Remark {
   if (failed > 0 || retries === 0) return outcome(answered, failed, begun);
   return answered === 0 ? status('bad', 'no answers') : status('warning', 'retrying');
 }
 
-function wireToService(moment: Moment, rates: Rates): Wire {
+function wireToService(moment: Moment, rates: OutcomeRates): Wire {
   const breaker = drawBreaker(moment, CLIENTS);
   const { life } = moment.simulator.nodes[SERVICE]!;
   const queued = life instanceof QueueingService ? life.state.waiting.length : 0;
@@ -138,7 +138,7 @@ export function wireOfLookups(lookups: number, results: number, latency: number)
     : requestWire(0, calls, answers);
 }
 
-function drawDependency(moment: Moment, { lookups, results, answered, paid }: Rates): Station {
+function drawDependency(moment: Moment, { lookups, results, answered, paid }: OutcomeRates): Station {
   const { nodes, network } = moment.simulator;
   const { life, status: condition } = nodes[DEPENDENCY]!;
   const latency = life instanceof Dependency ? life.state.latency : undefined;

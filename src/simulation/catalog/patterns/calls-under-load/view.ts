@@ -32,11 +32,11 @@ const ofClients = fieldsOf(CallingClients);
 const ofService = fieldsOf(QueueingService);
 const ofCallers = fieldsFrom(({ life }) => (isCaller(life) ? life : undefined));
 
-export type Caller = CallingClients | QueueingService;
+export type CallingNode = CallingClients | QueueingService;
 
-export const isCaller = (life: unknown): life is Caller =>
+export const isCaller = (life: unknown): life is CallingNode =>
   life instanceof CallingClients || life instanceof QueueingService;
-export const hasBreaker = (caller: Caller): boolean =>
+export const hasBreaker = (caller: CallingNode): boolean =>
   caller instanceof CallingClients
     ? caller.state.options.breaker !== 'none'
     : caller.state.options.hasDependencyBreaker;

@@ -7,7 +7,7 @@ import { accountAt } from './model/properties.ts';
 import { STORE } from './model/system.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { findCrash, notesUntil, type Noted } from '../../kit/notes.ts';
-import { logLabel, type Box } from '../../kit/views/log.ts';
+import { logLabel, type UnplacedRecord } from '../../kit/views/log.ts';
 import { bankParameters } from './parameters.ts';
 
 export type BankMoment = PicturedMoment<BankMessage>;
@@ -41,7 +41,7 @@ export const isOld = ({ event }: Recorded): boolean => event.type === 'paid';
  * The box that shows a stored event in the log.
  * @param showsFormat whether an old event is drawn as it was written, which matters once some code can't read it
  */
-function storedBox({ nameOf }: BankMoment, { event, command }: Recorded, showsFormat: boolean): Box {
+function storedBox({ nameOf }: BankMoment, { event, command }: Recorded, showsFormat: boolean): UnplacedRecord {
   if (event.type === 'paid' && showsFormat) return logLabel(`paid ${event.cents}¢`, 'warning', 'old format');
   return logLabel(amountOf(event), 'active', command ? nameOf(command.client) : '');
 }
@@ -52,7 +52,7 @@ export function drawJudgedEvent(
   events: readonly Recorded[],
   recorded: Recorded,
   showsFormat: boolean,
-): Box {
+): UnplacedRecord {
   const { account, command, event, version } = recorded;
   const box = storedBox(moment, recorded, showsFormat);
   const original = events.find(
@@ -63,7 +63,7 @@ export function drawJudgedEvent(
   return overdraws ? logLabel(box.text, 'bad', `${box.detail ?? ''} overdraws`.trim()) : box;
 }
 
-export function skippedBox({ event }: Recorded): Box {
+export function skippedBox({ event }: Recorded): UnplacedRecord {
   return { ...logLabel(amountOf(event), 'bad', 'skipped'), state: 'void' };
 }
 

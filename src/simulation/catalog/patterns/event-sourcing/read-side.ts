@@ -9,7 +9,7 @@ import { ReadModel, type Rows } from './model/read-model.ts';
 import { READ_MODEL } from './model/system.ts';
 import { deliveriesUntil } from '../../kit/deliveries.ts';
 import { notesUntil } from '../../kit/notes.ts';
-import { bracket, cursor, inOrder, logLabel, nodeRow, type Box } from '../../kit/views/log.ts';
+import { bracket, cursor, inOrder, logLabel, nodeRow, type UnplacedRecord } from '../../kit/views/log.ts';
 import { amountOf, followedAccount, FOREIGN, isOld, skippedBox, storedEvents, type BankMoment } from './log-parts.ts';
 import { bankFlaw, bankParameters } from './parameters.ts';
 
@@ -56,7 +56,7 @@ function roleOf(table: number, live: number): LogLabel {
   return logLabel(table < live ? 'retired' : 'rebuilding');
 }
 
-function appliedBox(recorded: Recorded, times: number): Box {
+function appliedBox(recorded: Recorded, times: number): UnplacedRecord {
   if (times === 0) return skippedBox(recorded);
   const amount = amountOf(recorded.event);
   return times === 1 ? logLabel(amount, 'active', 'applied') : logLabel(amount, 'bad', `applied ${times} times`);

@@ -11,7 +11,7 @@ import type { Envelope } from '../../../../engine/sim/trace.ts';
 import { deliveriesUntil } from '../../kit/deliveries.ts';
 import { notesUntil } from '../../kit/notes.ts';
 import { copiesInFlight } from '../../kit/views/log-replicas.ts';
-import { bracket, cursor, inOrder, logLabel, logView, nodeRow, type Box } from '../../kit/views/log.ts';
+import { bracket, cursor, inOrder, logLabel, logView, nodeRow, type UnplacedRecord } from '../../kit/views/log.ts';
 import {
   amountOf,
   drawClients,
@@ -155,7 +155,7 @@ function handlerRow(
   });
   const missed = stream
     .slice(version, columnOf(last))
-    .map((): Box => ({ ...logLabel('?', 'bad', 'never seen'), state: 'open' }));
+    .map((): UnplacedRecord => ({ ...logLabel('?', 'bad', 'never seen'), state: 'open' }));
   const previous = attempts.at(-2);
   const isWrong = missed.length > 0 || balance !== accountAt(stream, account, version).balance;
   const actual = dollars(accountAt(stream, account, columnOf(last)).balance);
@@ -185,7 +185,7 @@ function drawRecognizedRetry(moment: BankMoment, handler: NodeId, stream: readon
   };
 }
 
-function appendedBox({ append, outcome }: Attempt): Box {
+function appendedBox({ append, outcome }: Attempt): UnplacedRecord {
   const amount = amountOf(append.event);
   if (!outcome) return { ...logLabel(amount, 'active', 'to append'), state: 'open' };
   if (outcome.type === 'appended') return logLabel(amount, 'active', 'stored');

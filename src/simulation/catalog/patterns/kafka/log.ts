@@ -13,7 +13,7 @@ import { notesUntil } from '../../kit/notes.ts';
 import { describeOutage } from '../../kit/outages.ts';
 import { scanner } from '../../kit/scan.ts';
 import { copiesInFlight } from '../../kit/views/log-replicas.ts';
-import { cursor, inOrder, logLabel, logView, nodeRow, type Box } from '../../kit/views/log.ts';
+import { cursor, inOrder, logLabel, logView, nodeRow, type UnplacedRecord } from '../../kit/views/log.ts';
 import { listCopied } from './lost-records.ts';
 import { kafkaSettings } from './parameters.ts';
 
@@ -89,7 +89,7 @@ function producerRow(moment: Moment): LogRow {
   const { disk, life } = nodes[PRODUCER]!;
   const appends = appendsAt(moment);
   const missing = missingOnLeader(moment);
-  const boxes = new Map<number, Box>();
+  const boxes = new Map<number, UnplacedRecord>();
   for (const { sequence } of acknowledgedIn(disk).slice(-COLUMNS)) {
     const copies = BROKERS.filter((id) => logIn(nodes[id]!.disk).some((each) => each.sequence === sequence)).length;
     const isAtRisk = copies <= 1 && !missing.includes(sequence);
@@ -142,7 +142,7 @@ function replicaRow(moment: Moment, id: NodeId): LogRow {
   const log = logIn(disk);
   const leader = life instanceof Broker && life.isLeader ? life : undefined;
   const lost = missingOnLeader(moment);
-  const stored = log.map(({ sequence }, offset): Box => {
+  const stored = log.map(({ sequence }, offset): UnplacedRecord => {
     const name = recordName(sequence);
     if (lost.includes(sequence)) return logLabel(name, 'bad', '✗ lost');
     if (!life) return logLabel(name, 'plain', 'on disk');
@@ -153,7 +153,7 @@ function replicaRow(moment: Moment, id: NodeId): LogRow {
   if (leader) for (const sequence of lost) if (!fates.has(sequence)) fates.set(sequence, 'missing');
   const gone = [...fates]
     .filter(([sequence]) => sequence > (log.at(-1)?.sequence ?? 0))
-    .map(([sequence, fate]): Box => ({ ...logLabel(recordName(sequence), 'bad', fate), state: 'void' }));
+    .map(([sequence, fate]): UnplacedRecord => ({ ...logLabel(recordName(sequence), 'bad', fate), state: 'void' }));
   return nodeRow(moment, broker, {
     isSource: leader !== undefined,
     records: inOrder([...stored, ...gone]),

@@ -9,7 +9,7 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { boardView, filledGrid, idOf, nodeCard } from '../../kit/views/board.ts';
 import { remark, drawTimer } from '../../kit/views/network.ts';
-import { historyAt, type History, type State } from './history.ts';
+import { historyAt, type LeaseHistory, type ClientActivity } from './history.ts';
 import { leaseParameters } from './parameters.ts';
 import { lastWrite, tokenOn } from './view.ts';
 import { LEASE_WORDS } from './words.ts';
@@ -37,7 +37,11 @@ export function drawLeaseBoard(moment: Moment): BoardView {
   });
 }
 
-function timelineOf({ values, nameOf }: Moment, { from, periods, arrows }: History, cards: readonly Card[]): Timeline {
+function timelineOf(
+  { values, nameOf }: Moment,
+  { from, periods, arrows }: LeaseHistory,
+  cards: readonly Card[],
+): Timeline {
   const { leaseDuration, workTime } = leaseParameters(values);
   const isDrawn = (id: number): boolean => cards.some(({ node }) => node === id);
   const expiry = cards[0]!.timer?.until ?? null;
@@ -55,7 +59,7 @@ function timelineOf({ values, nameOf }: Moment, { from, periods, arrows }: Histo
   };
 }
 
-function lookOf(state: State, nameOf: Moment['nameOf']): Pick<Timeline['bars'][number], 'tone' | 'texts'> {
+function lookOf(state: ClientActivity, nameOf: Moment['nameOf']): Pick<Timeline['bars'][number], 'tone' | 'texts'> {
   switch (state.is) {
     case 'lease': {
       const [name, token] = [nameOf(state.client), `token ${state.token}`];
@@ -99,7 +103,7 @@ function lockCard(moment: Moment): Card {
   });
 }
 
-function clientCard(moment: Moment, { id, life, status }: Node<LeaseMessage>, { stale }: History): Card {
+function clientCard(moment: Moment, { id, life, status }: Node<LeaseMessage>, { stale }: LeaseHistory): Card {
   if (!(life instanceof LeaseClient)) return nodeCard(moment, id);
   const { phase } = life.state;
   if (phase.kind !== 'asking' && stale?.client === id)
@@ -125,7 +129,7 @@ function clientCard(moment: Moment, { id, life, status }: Node<LeaseMessage>, { 
   });
 }
 
-function storeCard(moment: Moment, { hasLostUpdate, increments }: History): Card {
+function storeCard(moment: Moment, { hasLostUpdate, increments }: LeaseHistory): Card {
   const { disk } = moment.simulator.nodes[STORE]!;
   const fence = tokenOn(disk, 'fence');
   return nodeCard(moment, STORE, {

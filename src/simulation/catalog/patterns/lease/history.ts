@@ -9,7 +9,7 @@ import { EVENT_CODES, type Envelope } from '../../../../engine/sim/trace.ts';
 import { scanner } from '../../kit/scan.ts';
 
 /** A client is late if it still acts on a lease that the service has ended. */
-export type State =
+export type ClientActivity =
   | { readonly is: 'lease'; readonly client: NodeId; readonly token: Token }
   | { readonly is: 'waiting' | 'crashed' }
   | { readonly is: 'working'; readonly token: Token; readonly isLate: boolean }
@@ -18,7 +18,7 @@ export type State =
 
 interface Period {
   readonly node: NodeId;
-  readonly state: State;
+  readonly state: ClientActivity;
   readonly from: Micros;
   until: Micros | null;
 }
@@ -30,14 +30,14 @@ interface Lease {
   hasExpired: boolean;
 }
 
-export interface History {
+export interface LeaseHistory {
   /** Periods and arrows that ended before this time are forgotten. */
   from: Micros;
   periods: Period[];
   arrows: Timeline['arrows'];
   leases: Lease[];
   /** What each node does, and the fault that interrupts that. */
-  readonly activities: Map<NodeId, State>;
+  readonly activities: Map<NodeId, ClientActivity>;
   readonly faults: Map<NodeId, 'paused' | 'crashed'>;
   lastWrite?: { readonly client: NodeId; readonly count: number };
   /** The tokens with which a client has added 1. */
@@ -54,7 +54,7 @@ export interface History {
 const MAX_LEASES = 4;
 
 export const historyAt = scanner(
-  (): History => ({
+  (): LeaseHistory => ({
     from: 0,
     periods: [],
     arrows: [],
@@ -85,7 +85,13 @@ export const historyAt = scanner(
 );
 
 /** @param cause the message that began the step, for the notes that only a message causes */
-function record(history: History, note: LeaseNote, node: NodeId, time: Micros, cause: Envelope<LeaseMessage>): void {
+function record(
+  history: LeaseHistory,
+  note: LeaseNote,
+  node: NodeId,
+  time: Micros,
+  cause: Envelope<LeaseMessage>,
+): void {
   const { activities } = history;
   const { token } = note;
   switch (note.note) {
@@ -114,7 +120,7 @@ function record(history: History, note: LeaseNote, node: NodeId, time: Micros, c
   }
 }
 
-function beginLease(history: History, lease: Lease): void {
+function beginLease(history: LeaseHistory, lease: Lease): void {
   const leases = [...history.leases, lease].slice(-MAX_LEASES);
   const { from } = leases.find(({ hasExpired }, index) => hasExpired || index >= leases.length - 2)!;
   Object.assign(history, {
@@ -128,7 +134,7 @@ function beginLease(history: History, lease: Lease): void {
 }
 
 function write(
-  history: History,
+  history: LeaseHistory,
   { token, value: count }: Extract<LeaseNote, { note: 'wrote' }>,
   time: Micros,
   request: Envelope<LeaseMessage>,
@@ -146,7 +152,7 @@ function write(
 }
 
 function addArrow(
-  { arrows }: History,
+  { arrows }: LeaseHistory,
   { from, to, sentAt }: Pick<Envelope, 'from' | 'to' | 'sentAt'>,
   until: Micros,
   text: string,
@@ -156,7 +162,7 @@ function addArrow(
 }
 
 /** Begins a new period if the node's state has changed. */
-function enter(history: History, node: NodeId, time: Micros): void {
+function enter(history: LeaseHistory, node: NodeId, time: Micros): void {
   const state = stateOf(history, node);
   const open = history.periods.findLast((period) => period.node === node && period.until === null);
   if (JSON.stringify(open?.state) === JSON.stringify(state)) return;
@@ -165,7 +171,7 @@ function enter(history: History, node: NodeId, time: Micros): void {
   if (state) history.periods.push({ node, state, from: time, until: null });
 }
 
-function stateOf({ activities, faults, leases }: History, node: NodeId): State | undefined {
+function stateOf({ activities, faults, leases }: LeaseHistory, node: NodeId): ClientActivity | undefined {
   const [activity, fault, latest] = [activities.get(node), faults.get(node), leases.at(-1)];
   const isLate = activity?.is === 'working' && (activity.token !== latest?.token || latest.hasExpired);
   if (fault) return fault === 'paused' ? { is: fault, isLate } : { is: fault };

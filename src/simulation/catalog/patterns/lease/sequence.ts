@@ -7,7 +7,7 @@ import { STORE } from './model/system.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { notesUntil } from '../../kit/notes.ts';
-import { buildSequenceView, type Wording } from '../../kit/views/sequence.ts';
+import { buildSequenceView, type CaptionOrText } from '../../kit/views/sequence.ts';
 import { lastWrite, tokenOn } from './view.ts';
 
 type Moment = PicturedMoment<LeaseMessage>;
@@ -44,7 +44,7 @@ export function drawLeaseSequence(moment: Moment): SequenceView {
   });
 }
 
-function statusOf({ id, life, disk }: Node<LeaseMessage>, { nameOf }: Moment): Wording {
+function statusOf({ id, life, disk }: Node<LeaseMessage>, { nameOf }: Moment): CaptionOrText {
   if (id === STORE) {
     const fence = tokenOn(disk, 'fence');
     return `count = ${lastWrite(disk)?.value ?? 0}${fence === undefined ? '' : `, highest token ${fence}`}`;

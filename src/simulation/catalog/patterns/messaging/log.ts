@@ -9,7 +9,7 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { deliveriesUntil } from '../../kit/deliveries.ts';
 import { notesUntil } from '../../kit/notes.ts';
-import { bracket, cursor, inOrder, logLabel, nodeRow, type Box } from '../../kit/views/log.ts';
+import { bracket, cursor, inOrder, logLabel, nodeRow, type UnplacedRecord } from '../../kit/views/log.ts';
 
 type Moment = PicturedMoment<MessagingMessage>;
 type Part = Node<MessagingMessage>;
@@ -36,7 +36,7 @@ export function partitionRows(moment: Moment, log: Part): LogRow[] {
   return partitions.map((orders, partition) => {
     const own = cursors.filter((each) => each.partition === partition);
     const done = own.length === 0 ? 0 : Math.min(...own.map(({ offset }) => offset));
-    const boxes = orders.map((order, offset): Box => {
+    const boxes = orders.map((order, offset): UnplacedRecord => {
       const failed = failures.filter((id) => id === order.id).length;
       if (isDeadLetter(log, order)) return { ...logLabel(order.id, 'bad', 'skipped'), state: 'void' };
       if (failed > 0) return logLabel(`✗ ${order.id}`, 'bad', `failed ${failed}×`);
@@ -57,7 +57,7 @@ export function partitionRows(moment: Moment, log: Part): LogRow[] {
 
 export function resultsRow(moment: Moment, database: Part): LogRow {
   const handled = moment.nameOf.word('handled');
-  const boxes = notesUntil<MessagingNote>(moment).flatMap(({ node, note }): Box[] => {
+  const boxes = notesUntil<MessagingNote>(moment).flatMap(({ node, note }): UnplacedRecord[] => {
     if (node !== database.id) return [];
     if (note.note === 'recognized') return [{ ...logLabel(note.order, 'good', 'duplicate, ignored'), state: 'void' }];
     if (note.note !== 'handled') return [];

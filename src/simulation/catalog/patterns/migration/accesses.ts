@@ -5,17 +5,17 @@ import type { Micros } from '../../../../engine/sim/time.ts';
 import { EVENT_CODES, type Envelope, type EventId } from '../../../../engine/sim/trace.ts';
 import { scanner } from '../../kit/scan.ts';
 
-export interface Access {
+export interface VersionAccess {
   readonly version: Version;
   readonly event: EventId;
   readonly time: Micros;
 }
 
 export interface Accesses {
-  read?: Access;
-  copy?: Access;
-  old?: Access;
-  new?: Access;
+  read?: VersionAccess;
+  copy?: VersionAccess;
+  old?: VersionAccess;
+  new?: VersionAccess;
   /** The version that the backfill's copy has replaced, until the row is written again. */
   overwritten?: Version | undefined;
 }

@@ -15,7 +15,7 @@ import { notesUntil } from '../../kit/notes.ts';
 import { arrow, boardView, boldArrow, filledGrid, idOf, nodeCard, onShelves } from '../../kit/views/board.ts';
 import { logLabel } from '../../kit/views/log.ts';
 import { remark } from '../../kit/views/network.ts';
-import { accessesAt, type Access, type Accesses } from './accesses.ts';
+import { accessesAt, type VersionAccess, type Accesses } from './accesses.ts';
 
 type Moment = PicturedMoment<MigrationMessage>;
 /** The version that the backfill has read from the old table, and the one that it has overwritten in the new. */
@@ -211,7 +211,7 @@ function drawArrows(moment: Moment, key: Key, accesses: Accesses, former: Former
     .flatMap((each) => each ?? [])
     .sort((one, other) => other.version - one.version || one.event - other.event);
   const order = [read, change, copy].flatMap((each) => each?.event ?? []).sort((one, other) => one - other);
-  const step = ({ event, version }: Access, verb: string): string =>
+  const step = ({ event, version }: VersionAccess, verb: string): string =>
     `${read && change ? `${order.indexOf(event) + 1}. ` : ''}${verb} v${version}`;
   const kept = rowsIn(diskOf(moment, 'new'))[key]?.version ?? 0;
 

@@ -25,7 +25,7 @@ import {
   shelfOf,
   spanning,
 } from '../../kit/views/board.ts';
-import { inOrder, logLabel, type Box } from '../../kit/views/log.ts';
+import { inOrder, logLabel, type UnplacedRecord } from '../../kit/views/log.ts';
 import { remark } from '../../kit/views/network.ts';
 import { recordMessages } from '../../kit/views/sent-messages.ts';
 import { findFollowedOrder, isAccepted, readOrchestratorLog } from './followed-order.ts';
@@ -207,7 +207,7 @@ function describeOwnOrder(moment: Moment, customer: NodeId, notes: Notes): Remar
 /** What a service did for the order, and what that comes to. Only the stock is counted over all orders. */
 function serviceCard(moment: Moment, id: NodeId, order: OrderId, notes: Notes): Card {
   const done = new Set<Action>();
-  const boxOf = (note: SagaNote): Box | [] => {
+  const boxOf = (note: SagaNote): UnplacedRecord | [] => {
     if (note.note === 'repeated') return logLabel('', 'plain', 'repeat skipped');
     if (note.note === 'refused') return logLabel('', 'bad', '✗ refused');
     if (note.note !== 'did') return [];

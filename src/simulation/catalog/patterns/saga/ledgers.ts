@@ -4,7 +4,7 @@ import type { Tone } from '../../../../shared/contract/simulation/views/tone.ts'
 import type { LedgerEntry, OrderId, SagaMessage } from './model/messages.ts';
 import { ORCHESTRATOR, PAYMENT, SHIPPING, STOCK } from './model/system.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
-import { inOrder, logLabel, logView, nodeRow, type Box } from '../../kit/views/log.ts';
+import { inOrder, logLabel, logView, nodeRow, type UnplacedRecord } from '../../kit/views/log.ts';
 
 const COLUMNS = 6;
 const TONES: Readonly<Record<string, Tone>> = { '↩': 'warning', '×': 'bad', '?': 'bad' };
@@ -20,7 +20,7 @@ export function ledgersOfSaga(moment: PicturedMoment<SagaMessage>): LogView {
       charged.add(entry.order);
       return isKnown;
     };
-    const boxes = moment.logOf(id).map(({ index, label, mark, settled }): Box => ({
+    const boxes = moment.logOf(id).map(({ index, label, mark, settled }): UnplacedRecord => ({
       ...(isSecondCharge(index) ? logLabel('duplicate', 'bad', label) : logLabel(mark, TONES[mark], label)),
       ...(!settled && { state: 'open' }),
     }));

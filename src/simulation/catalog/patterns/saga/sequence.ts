@@ -10,7 +10,7 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import type { EventId } from '../../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../../kit/definition.ts';
 import { notesUntil, type Noted } from '../../kit/notes.ts';
-import { buildSequenceView, type Caption, type Wording } from '../../kit/views/sequence.ts';
+import { buildSequenceView, type Caption, type CaptionOrText } from '../../kit/views/sequence.ts';
 import { sagaParameters } from './parameters.ts';
 
 type Notes = readonly Noted<SagaNote>[];
@@ -38,8 +38,8 @@ export function drawSagaSequence(moment: PicturedMoment<SagaMessage>): SequenceV
   );
   const hasSeveral = new Set(customers.values()).size > 1;
   const about = (order: OrderId, text: string): string => (hasSeveral ? `${customers.get(order)}: ${text}` : text);
-  const step = ({ type, order }: Command): Wording => about(order, type);
-  const compensation = ({ type, order }: Command): Wording => ({ text: about(order, type), tone: 'warning' });
+  const step = ({ type, order }: Command): CaptionOrText => about(order, type);
+  const compensation = ({ type, order }: Command): CaptionOrText => ({ text: about(order, type), tone: 'warning' });
   const damage = new Map([...findLostSales(notes, customers), ...findMismatches(notes)]);
   const remarkAt = (event: EventId): Remark | undefined =>
     damage.has(event) ? { text: `✗ ${damage.get(event)}`, tone: 'bad' } : undefined;
@@ -105,7 +105,7 @@ function* findLostSales(notes: Notes, customers: ReadonlyMap<OrderId, string>): 
   }
 }
 
-function statusOf({ id, disk }: Node<SagaMessage>, items: number): Wording {
+function statusOf({ id, disk }: Node<SagaMessage>, items: number): CaptionOrText {
   const ledger = readable<LedgerEntry>(disk.log);
   if (id === STOCK) {
     const { free, onHold } = countItems(ledger, items);

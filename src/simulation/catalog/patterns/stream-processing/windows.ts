@@ -1,7 +1,7 @@
 /** Follows each click from the window in which a user made it, through the job, to the window in which it counts. */
 import type { LogClient, LogLabel } from '../../../../shared/contract/simulation/views/log.ts';
 import type { Tone } from '../../../../shared/contract/simulation/views/tone.ts';
-import type { Lane, Reading, Window, WindowsView } from '../../../../shared/contract/simulation/views/windows.ts';
+import type { Lane, WindowReading, Window, WindowsView } from '../../../../shared/contract/simulation/views/windows.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
 import { listBilled, bookOn, clicksIn, repeatedIn } from './model/bill.ts';
 import { Job } from './model/job.ts';
@@ -44,7 +44,10 @@ export function drawWindows(moment: Moment, showsCheckpoint = true): WindowsView
   const first = Math.max(0, end - MAX_WINDOWS);
   const starts = Array.from({ length: end - first }, (_, index) => (first + index) * length);
   const positionOf = (time: Micros): number => Math.max(0, Math.min(end, time / length) - first);
-  const readingOf = ({ time, readAt }: ReadClick): Reading => ({ at: positionOf(time), readAt: positionOf(readAt) });
+  const readingOf = ({ time, readAt }: ReadClick): WindowReading => ({
+    at: positionOf(time),
+    readAt: positionOf(readAt),
+  });
   const readIn = (all: readonly Result[]): ReadClick[] => all.flatMap((result) => results.get(keyOf(result)) ?? []);
   const droppedIn = (start: Micros): ReadClick[] =>
     made.in(start).flatMap(({ id }) => (dropped.has(id) && latest.get(id)) || []);

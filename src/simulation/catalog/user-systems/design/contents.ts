@@ -1,10 +1,10 @@
 /** What a box of a design shows inside its station: its load, its servers and its queue, or the spot that is hot. */
-import type { Meter, Part as Content } from '../../../../shared/contract/simulation/views/traffic.ts';
+import type { Meter, StationPartView as Content } from '../../../../shared/contract/simulation/views/traffic.ts';
 import { percent } from '../../../../shared/util/numbers.ts';
 import { Server } from '../../../../design/run/components/server.ts';
 import { Store } from '../../../../design/run/components/store.ts';
 import type { Second } from '../../../../design/run/measurements.ts';
-import type { DesignMessage, DesignNote, Request } from '../../../../design/run/messages.ts';
+import type { DesignMessage, DesignNote, UserRequest } from '../../../../design/run/messages.ts';
 import type { Part } from '../../../../design/run/part.ts';
 import type { Plan } from '../../../../design/run/plan.ts';
 import { SECOND } from '../../../../engine/sim/time.ts';
@@ -86,7 +86,7 @@ function drawHotSpots(
   const { servers, lockTime, writeCpuTime, cores } = settings;
   if (servers > 1 && stored.length > 0) {
     const refused = notes.flatMap(({ note }) => (note.note === 'refused' ? note.request : []));
-    const ratesOf = (requests: readonly Request[]): number[] =>
+    const ratesOf = (requests: readonly UserRequest[]): number[] =>
       Array.from(
         { length: servers },
         (_, at) => scale * requests.filter((each) => store.partitionOf(each) === at).length,

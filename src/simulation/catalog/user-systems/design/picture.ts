@@ -13,7 +13,7 @@ import type { Node } from '../../../../engine/sim/node.ts';
 import type { Simulator } from '../../../../engine/sim/simulator.ts';
 import { SECOND, type Micros } from '../../../../engine/sim/time.ts';
 import { viewOfDrawing } from '../../../../design/drawing/board/view.ts';
-import { measuredSnapshot, type BoxState } from '../../../../design/report/live/measured.ts';
+import { measuredSnapshot, type MeasuredBox } from '../../../../design/report/live/measured.ts';
 
 export function createPicture(text: string, plan: Plan) {
   const drawn = viewOfDrawing(text);
@@ -34,7 +34,7 @@ export function createPicture(text: string, plan: Plan) {
   });
 }
 
-export function stateOf({ settings }: Part, { life, disk, status }: Node<unknown>, now: Micros): BoxState {
+export function stateOf({ settings }: Part, { life, disk, status }: Node<unknown>, now: Micros): MeasuredBox {
   if (status !== 'up') return { second: undefined, fault: status === 'crashed' ? 'down' : 'paused' };
   const latest = measuredOn(disk)?.latest;
   const [lost, slowdown] = [lostBy(life), slowdownOf(life)];

@@ -6,7 +6,7 @@ import type { Chart, Station, TrafficView } from '../../../../shared/contract/si
 import type { Remark } from '../../../../shared/contract/simulation/views/tone.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
-import { measuredSnapshot, type BoxState } from '../../../../design/report/live/measured.ts';
+import { measuredSnapshot, type MeasuredBox } from '../../../../design/report/live/measured.ts';
 import { duration } from '../../../../design/report/words.ts';
 import { experienceOf, usersSeconds, type Experience } from '../../../../design/run/measurements.ts';
 import type { DesignMessage } from '../../../../design/run/messages.ts';
@@ -41,7 +41,7 @@ const ICONS: Readonly<Record<Part['behavior'], NodeIcon>> = {
 
 /** The boxes at one moment, by node. */
 interface Measured {
-  readonly states: readonly BoxState[];
+  readonly states: readonly MeasuredBox[];
   readonly loads: Snapshot['boxes'];
 }
 

@@ -4,7 +4,7 @@ import { Component } from '../../../../design/run/components/component.ts';
 import { Server } from '../../../../design/run/components/server.ts';
 import { Station } from '../../../../design/run/components/station.ts';
 import { WINDOW } from '../../../../design/run/goals.ts';
-import { KINDS, type Behavior } from '../../../../design/run/kinds.ts';
+import { KINDS, type BoxBehavior } from '../../../../design/run/kinds.ts';
 import { experienceOf, measuredOn, type Experience, type Second } from '../../../../design/run/measurements.ts';
 import type { Part } from '../../../../design/run/part.ts';
 import type { Plan } from '../../../../design/run/plan.ts';
@@ -65,7 +65,7 @@ const unlessZero = (format: (value: number) => string) => (value: number) => (va
 const RECENTLY = `in the last ${WINDOW / SECOND} seconds`;
 
 export function fieldsOfDesign({ parts }: Plan): readonly NodeField[] {
-  const of = (...behaviors: Behavior[]) =>
+  const of = (...behaviors: BoxBehavior[]) =>
     fieldsFrom(({ id, life, disk }) => {
       const past = life && behaviors.includes(parts[id]!.behavior) && measuredOn(disk);
       return past ? summaryOf(past) : undefined;
@@ -151,7 +151,7 @@ export function fieldsOfDesign({ parts }: Plan): readonly NodeField[] {
 /** From this share on, a cache's own load matters more than its hit rate. */
 const BUSY_CACHE = 0.8;
 
-const BADGES: Readonly<Record<Behavior, string>> = { users: '◇', server: 'S', cache: 'C', store: 'D', queue: 'Q' };
+const BADGES: Readonly<Record<BoxBehavior, string>> = { users: '◇', server: 'S', cache: 'C', store: 'D', queue: 'Q' };
 
 export function describeBox(
   { parts }: Plan,

@@ -1,6 +1,6 @@
 /** The rates on the wires between the boxes of a design. */
 import type { Wire } from '../../../../shared/contract/simulation/views/traffic.ts';
-import type { BoxState } from '../../../../design/report/live/measured.ts';
+import type { MeasuredBox } from '../../../../design/report/live/measured.ts';
 import type { DesignMessage } from '../../../../design/run/messages.ts';
 import type { Part } from '../../../../design/run/part.ts';
 import type { TracedMoment } from '../../kit/definition.ts';
@@ -8,14 +8,14 @@ import { messagesOfSecond } from '../../kit/views/traffic-messages.ts';
 import { requestWire, wire, type Counted } from '../../kit/views/traffic.ts';
 
 /** The calls that wait for a worker. No caller waits for the messages of a queue. */
-export function queuedAt(parts: readonly Part[], states: readonly BoxState[]): number {
+export function queuedAt(parts: readonly Part[], states: readonly MeasuredBox[]): number {
   return sum(parts.map(({ node, behavior }) => (behavior === 'queue' ? 0 : (states[node]!.second?.queue ?? 0))));
 }
 
 /** Calls from one box of the group to another don't cross the wire. */
 export function wireInto(
   group: readonly Part[],
-  states: readonly BoxState[],
+  states: readonly MeasuredBox[],
   scale: number,
   moment: TracedMoment<DesignMessage>,
 ): Wire {
@@ -45,7 +45,7 @@ export function wireInto(
 export const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0);
 
 /** Builds the wire of a cache's lookups. It is reversed, because it leads from the caller back to the cache. */
-export function lookupsIn(second: BoxState['second']): Wire {
+export function lookupsIn(second: MeasuredBox['second']): Wire {
   const { hits = 0, misses = 0 } = second ?? {};
   const lookups = wire(['active', hits + misses, 'reads'], ['success', hits, 'hit'], ['waiting', misses, 'miss']);
   return { ...lookups, isReversed: true };

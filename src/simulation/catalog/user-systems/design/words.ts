@@ -1,7 +1,7 @@
 /** The dictionary of a design: the meaning of its messages and events, for readers and for scenarios. */
 import { counted } from '../../../../shared/util/numbers.ts';
 import { parseCommand } from '../../../../design/run/commands.ts';
-import { NO_DATA, type DesignMessage, type DesignNote, type Request } from '../../../../design/run/messages.ts';
+import { NO_DATA, type DesignMessage, type DesignNote, type UserRequest } from '../../../../design/run/messages.ts';
 import type { Plan } from '../../../../design/run/plan.ts';
 
 import type { Field } from '../../kit/definition.ts';
@@ -57,9 +57,9 @@ function tellCommand(written: string, node: string): readonly [string, string] {
 const CALLEE = number('callee', 'The box that was called, counted from 0.');
 
 export function wordsOfDesign({ requests }: Plan, fields: readonly NodeField[]) {
-  const titleOf = ({ kind, id, herd }: Request): string =>
+  const titleOf = ({ kind, id, herd }: UserRequest): string =>
     herd ? 'a thundering herd of reconnects' : `#${id} (${requests[kind]!.name})`;
-  const about = (request: Request): Field[] => [
+  const about = (request: UserRequest): Field[] => [
     { label: 'request', value: titleOf(request) },
     { label: 'key', value: String(request.key) },
     { label: 'made at', value: formatTime(request.at) },

@@ -3,7 +3,7 @@ import type { LogMarker, LogRecord, LogRow, LogView } from '../../../../shared/c
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import { duration } from '../../../../design/report/words.ts';
 import { experienceOf, usersSeconds } from '../../../../design/run/measurements.ts';
-import type { DesignMessage, DesignNote, Request } from '../../../../design/run/messages.ts';
+import type { DesignMessage, DesignNote, UserRequest } from '../../../../design/run/messages.ts';
 import type { Part } from '../../../../design/run/part.ts';
 import type { Plan } from '../../../../design/run/plan.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
@@ -16,7 +16,7 @@ import { inputsUntil } from '../../kit/views/traffic-chart.ts';
 
 type Moment = PicturedMoment<DesignMessage>;
 /** Write requests by their IDs. */
-type Writes = Map<number, Request>;
+type Writes = Map<number, UserRequest>;
 
 const COLUMNS = 12;
 /** A second is left out until its writes have had this long to be confirmed. */

@@ -22,7 +22,7 @@ export const WORKLOAD_NAMES = {
   'txn-rw-register': 'Transactions that read and write registers are isolated.',
   'g-set': 'Every element of a set reaches every node.',
 } as const;
-export type WorkloadName = keyof typeof WORKLOAD_NAMES;
+export type MaelstromWorkloadName = keyof typeof WORKLOAD_NAMES;
 
 /** The shapes of Maelstrom's `--topology`. */
 export const TOPOLOGIES = {

@@ -1,5 +1,5 @@
 /** Describes nodes that run a learner's or an author's program, using only what the program itself shows. */
-import type { Value } from '../../../../engine/scene/scene.ts';
+import type { SceneValue } from '../../../../engine/scene/scene.ts';
 import type { Vocabulary } from '../../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../../engine/sim/node.ts';
 import { labelOfMessage, typeOfMessage } from '../../../../engine/sim/plain-message.ts';
@@ -55,11 +55,11 @@ export function describeNode(node: Node<unknown>): NodeDescription {
  * The value of a field in a condition. Case and hyphens don't matter, so a scenario fits the code in every language.
  * A list counts its entries.
  */
-export function valueOfNode(node: Node<unknown>, field: string): Value | undefined {
+export function valueOfNode(node: Node<unknown>, field: string): SceneValue | undefined {
   const found = findField(shownBy(node), field);
   if (Array.isArray(found)) return found.length;
   if (typeof found === 'object' && found !== null) return JSON.stringify(found);
-  return found === null ? undefined : (found as Value | undefined);
+  return found === null ? undefined : (found as SceneValue | undefined);
 }
 
 /** A field of a node's state or of a message, in any language's spelling. */

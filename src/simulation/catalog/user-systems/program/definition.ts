@@ -42,7 +42,7 @@ export interface ThrownError {
 }
 
 /** Values of the parameters that the program's author has added, by name. Times are in milliseconds. */
-export type Settings = Readonly<Record<string, number | string>>;
+export type ProgramSettings = Readonly<Record<string, number | string>>;
 
 /**
  * A function that starts one life of a program's node.
@@ -51,7 +51,7 @@ export type Settings = Readonly<Record<string, number | string>>;
 export type StartProgram = (
   context: Context<EncodedMessage, unknown>,
   life: number,
-  settings?: Settings,
+  settings?: ProgramSettings,
 ) => ProgramProcess;
 
 let start: StartProgram = () => {
@@ -90,7 +90,7 @@ export const NODES = count('nodes', 'Nodes', 'How many nodes run the program.', 
 
 const nodesOf = (count = 0): readonly number[] => Array.from({ length: count }, (_, node) => node);
 
-export function systemOf(values: Values, settings?: Settings): System<EncodedMessage> {
+export function systemOf(values: Values, settings?: ProgramSettings): System<EncodedMessage> {
   return {
     // The program refers to its nodes by these numbers.
     nodes: nodesOf(values['nodes']).map((node) => ({

@@ -5,7 +5,7 @@ import { UserError } from '../../../../shared/util/user-error.ts';
 import type { ParameterDefinition, Values } from '../../kit/definition.ts';
 import { choiceName } from '../../parameters.ts';
 import { MILLISECOND } from '../../../../engine/sim/time.ts';
-import { NO_ERRORS, NODES, programSimulation, type Settings } from './definition.ts';
+import { NO_ERRORS, NODES, programSimulation, type ProgramSettings } from './definition.ts';
 import type { ProgramWords, Sentences } from './words.ts';
 
 export interface Description extends Required<Pick<ProgramWords, 'roles' | 'fields' | 'messages' | 'prints'>> {
@@ -126,7 +126,7 @@ function toLabel(name: string): string {
 }
 
 /** The parameters for the program. Undefined if its author has added none. */
-export function settingsOf({ parameters }: Description, values: Values): Settings | undefined {
+export function settingsOf({ parameters }: Description, values: Values): ProgramSettings | undefined {
   if (parameters.length === 0) return undefined;
   return Object.fromEntries(
     parameters.map(({ name, unit, choices }): [string, number | string] => {

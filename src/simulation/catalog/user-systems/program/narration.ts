@@ -5,7 +5,7 @@
 import { counted } from '../../../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../../../shared/util/text.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
-import type { Turn, TurnKeeper } from '../../../../engine/sim/recorded-process.ts';
+import type { ProcessReaction, TurnKeeper } from '../../../../engine/sim/recorded-process.ts';
 import { isSyncTimer } from '../../../../engine/sim/timer.ts';
 import type { Envelope, TraceEvent } from '../../../../engine/sim/trace.ts';
 import type { NarratedStep, Narration } from '../../kit/definition.ts';
@@ -30,7 +30,7 @@ const MAX_LISTED = 2;
 /** What is known of a node after a step. */
 interface Snapshot {
   readonly shown: unknown;
-  readonly turns: readonly Turn[];
+  readonly turns: readonly ProcessReaction[];
   readonly timers: readonly string[];
 }
 
@@ -138,7 +138,7 @@ function explainInput({ events, words, name, nameOf, contentOf }: Step): string 
   return explainMessage(words, contentOf(message), nameOf(from), name);
 }
 
-function describeWrites(turns: readonly Turn[], { syncs, unsynced }: DiskHistory): readonly string[] {
+function describeWrites(turns: readonly ProcessReaction[], { syncs, unsynced }: DiskHistory): readonly string[] {
   const keys = turns.at(-1)?.deeds.flatMap((effect) => (effect[0] === 'write' ? effect[1] : [])) ?? [];
   const written = new Map([...unsynced].filter(([key]) => keys.includes(key)));
   return [

@@ -1,7 +1,7 @@
 /** Writes a program's data for people, as in `proposal (ballot 13, value x)`. */
 import { counted } from '../../../../shared/util/numbers.ts';
 
-export type Entry = readonly [name: string, value: unknown];
+export type NamedValue = readonly [name: string, value: unknown];
 
 /** In a label or a sentence, a longer value is abbreviated. */
 export const MAX_VALUE_LENGTH = 40;
@@ -13,7 +13,7 @@ export function hasFields(value: unknown): value is Readonly<Record<string, unkn
 }
 
 /** Anything but an object counts as a single field, `value`. */
-export function entriesOf(value: unknown): readonly Entry[] {
+export function entriesOf(value: unknown): readonly NamedValue[] {
   if (value === undefined) return [];
   return hasFields(value) ? Object.entries(value) : [['value', value]];
 }
@@ -29,13 +29,13 @@ export function formatValue(value: unknown, maxLength = Infinity, depth = 0): st
     const text = `[${items.join(', ')}]`;
     return text.length <= maxLength || items.length === 1 ? text : `[${counted(items.length, 'entry', 'entries')}]`;
   }
-  const entries: readonly Entry[] = value instanceof Map ? [...value] : Object.entries(value);
+  const entries: readonly NamedValue[] = value instanceof Map ? [...value] : Object.entries(value);
   const fields = entries.map((entry) => formatField(entry, maxLength, depth + 1));
   return `(${joinWithin(fields, 2 * maxLength) || 'empty'})`;
 }
 
 /** Formats a field as `term 2`, or for a flag, `granted` and `not granted`. */
-export function formatField([name, value]: Entry, maxLength = MAX_VALUE_LENGTH, depth = 0): string {
+export function formatField([name, value]: NamedValue, maxLength = MAX_VALUE_LENGTH, depth = 0): string {
   if (typeof value === 'boolean') return value ? name : `not ${name}`;
   return `${name} ${formatValue(value, maxLength, depth)}`;
 }

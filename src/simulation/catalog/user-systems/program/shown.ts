@@ -14,7 +14,7 @@ export interface ShownWord {
    * The types of values that a field has had, in alphabetical order. Empty for other words, and for a field that never
    * had a value.
    */
-  readonly holds: readonly Held[];
+  readonly holds: readonly FieldType[];
 }
 
 /** The words that programs showed in their last runs, keyed by the programs' absolute paths. */
@@ -23,7 +23,7 @@ export type ShownByPrograms = Readonly<Record<string, readonly ShownWord[]>>;
 /** The notification with which an editor sends `ShownByPrograms` to the language server. */
 export const SHOWN_BY_PROGRAMS = 'dsim/shownByPrograms';
 
-export type Held = 'flag' | 'list' | 'number' | 'text';
+export type FieldType = 'flag' | 'list' | 'number' | 'text';
 
 /** Collects words, each once. */
 export class ShownWords {
@@ -50,7 +50,7 @@ export class ShownWords {
 }
 
 /** The type that a scenario sees if a field has this value. */
-export function heldIn(value: unknown): readonly Held[] {
+export function heldIn(value: unknown): readonly FieldType[] {
   if (value === null || value === undefined) return [];
   if (Array.isArray(value)) return ['list'];
   return [typeof value === 'number' ? 'number' : typeof value === 'boolean' ? 'flag' : 'text'];

@@ -2,17 +2,17 @@
  * The story of a learner's own code: its latest messages, and those that they caused. What they mean is the learner's
  * business, so the story claims no outcome and no majority.
  */
-import type { Story as ShownStory } from '../../../../shared/contract/simulation/views/network.ts';
+import type { NetworkStory as ShownStory } from '../../../../shared/contract/simulation/views/network.ts';
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import type { EventId } from '../../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../../kit/definition.ts';
 import { recordMessages, type Sent } from '../../kit/views/sent-messages.ts';
-import { buildStory, nameReceivers, nameSenders, type Story } from '../../kit/views/story.ts';
+import { buildStory, nameReceivers, nameSenders, type OperationStory } from '../../kit/views/story.ts';
 import { contentOf as decode } from './definition.ts';
 import { isHeartbeatOrAnswer, labelOf } from './raft/messages.ts';
 import type { ContentOf } from './words.ts';
 
-export type Teller = (moment: TracedMoment<unknown>) => Story | undefined;
+export type Teller = (moment: TracedMoment<unknown>) => OperationStory | undefined;
 
 /** A long conversation is told by its latest steps. */
 const MAX_STEPS = 5;

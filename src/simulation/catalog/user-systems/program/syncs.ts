@@ -1,5 +1,5 @@
 /** Tells a node's syncs apart: each gets a number, and covers the writes that were made since the one before it began. */
-import type { Turn } from '../../../../engine/sim/recorded-process.ts';
+import type { ProcessReaction } from '../../../../engine/sim/recorded-process.ts';
 import { isSyncTimer } from '../../../../engine/sim/timer.ts';
 import { formatField, hasFields, joinWithin } from './readable.ts';
 
@@ -24,7 +24,7 @@ export interface DiskHistory {
 }
 
 /** @param earlierSyncs how many syncs the node began before this life */
-export function readDiskHistory(turns: readonly Turn[], earlierSyncs = 0): DiskHistory {
+export function readDiskHistory(turns: readonly ProcessReaction[], earlierSyncs = 0): DiskHistory {
   const syncs: Sync[] = [];
   let writes = new Map<string, unknown>();
   for (const [turn, { deeds }] of turns.entries())

@@ -1,5 +1,10 @@
 /** Arranges a pack's tiers on a board: a row for each tier, a lane for each zone, and gutters for the arrows. */
-import type { Box, Service, Tier, Zone } from '../../../../shared/contract/simulation/views/architecture.ts';
+import type {
+  ArchitectureBox,
+  Service,
+  Tier,
+  Zone,
+} from '../../../../shared/contract/simulation/views/architecture.ts';
 import type { Card, Grid } from '../../../../shared/contract/simulation/views/board.ts';
 import { filledGrid, idOf, inGrid, spanning } from '../../kit/views/board.ts';
 
@@ -40,7 +45,7 @@ export function arrangeTiers({ tiers, zones }: Service): TiersGrid {
   const columns = [WIDTH.margin, ...equalColumns(lanes.length), WIDTH.margin];
   const areas = tiers.map((tier, row) => {
     if (!isZoned(tier)) return [fillArea(`tier${row}`, tier.boxes, 1)];
-    const boxesIn = (lane: number | null): Box[] => tier.boxes.filter(({ zone }) => zone === lane);
+    const boxesIn = (lane: number | null): ArchitectureBox[] => tier.boxes.filter(({ zone }) => zone === lane);
     return lanes.map((lane, index) => fillArea(`tier${row}-${index}`, boxesIn(lane), lanes.length));
   });
   const zoneIds = lanes.map((zone) => (zone === null ? '.' : `zone${zone}`));
@@ -66,7 +71,7 @@ export function arrangeTiers({ tiers, zones }: Service): TiersGrid {
   };
 }
 
-function fillArea(id: string, boxes: readonly Box[], lanes: number): Area {
+function fillArea(id: string, boxes: readonly ArchitectureBox[], lanes: number): Area {
   if (boxes.length === 0) return { id, rows: [] };
   const count = Math.ceil(boxes.length / Math.max(1, Math.floor(MOST_ABREAST / lanes)));
   const length = Math.ceil(boxes.length / count);

@@ -1,6 +1,6 @@
 /** Translates a pack's tiers into a sketch, whose arrows have the numbers of a request's steps. */
 import type {
-  Box,
+  ArchitectureBox,
   Service,
   Sketch,
   RequestStep,
@@ -38,7 +38,7 @@ export function sketchTiers(moment: PicturedMoment<unknown>, service: Service): 
   return { ...sketch, board: { ...sketch.board, flights: listFlights(service).filter(isDrawn) } };
 }
 
-function drawBox(moment: PicturedMoment<unknown>, box: Box): Card {
+function drawBox(moment: PicturedMoment<unknown>, box: ArchitectureBox): Card {
   const { node, isLeader, remark: role, items = [], trouble } = box;
   const card = nodeCard(moment, node);
   // A box with a fault says only that, and one with broken links names them in place of its items.

@@ -4,7 +4,7 @@
  */
 import { typeOfMessage } from '../../../../engine/sim/plain-message.ts';
 import { findField, findRoleField, isSameField, roleIn } from './appearance.ts';
-import { entriesOf, formatField, formatValue, joinWithin, MAX_VALUE_LENGTH, type Entry } from './readable.ts';
+import { entriesOf, formatField, formatValue, joinWithin, MAX_VALUE_LENGTH, type NamedValue } from './readable.ts';
 
 /** Names with a sentence each. */
 export type Sentences = Readonly<Record<string, string>>;
@@ -95,13 +95,13 @@ export interface StateChange {
   /** The new role; undefined if the node has kept its role. */
   readonly role: string | undefined;
   /** The changed fields, with their new values. */
-  readonly fields: readonly Entry[];
+  readonly fields: readonly NamedValue[];
 }
 
 /** @param before undefined for a node that starts, whose empty fields are no news */
 export function compareStates(words: ProgramWords, before: unknown, after: unknown): StateChange {
   const earlier = new Map(entriesOf(before));
-  const hasChanged = (entry: Entry): boolean =>
+  const hasChanged = (entry: NamedValue): boolean =>
     earlier.has(entry[0]) ? formatValue(earlier.get(entry[0])) !== formatValue(entry[1]) : holdsSomething(entry);
   return {
     role: roleIn(after) === roleIn(before) ? undefined : roleIn(after),
@@ -141,13 +141,13 @@ function valueAt(values: unknown, path: string): unknown {
 }
 
 /** The fields besides the role that the author has listed, or all if the node shows none of those. */
-function selectFields({ fields = {} }: ProgramWords, shown: unknown): readonly Entry[] {
+function selectFields({ fields = {} }: ProgramWords, shown: unknown): readonly NamedValue[] {
   const roleField = findRoleField(shown);
   const entries = entriesOf(shown).filter(([name]) => name !== roleField);
   const listed = Object.keys(fields).flatMap((field) => entries.filter(([name]) => isSameField(name, field)));
   return listed.length > 0 ? listed : entries;
 }
 
-function holdsSomething([, value]: Entry): boolean {
+function holdsSomething([, value]: NamedValue): boolean {
   return Array.isArray(value) ? value.length > 0 : value !== null && value !== undefined;
 }

@@ -67,7 +67,7 @@ export function settingsOf(values: Values) {
     firstPort: value('port') || undefined,
   };
 }
-export type Settings = ReturnType<typeof settingsOf>;
+export type ServiceSettings = ReturnType<typeof settingsOf>;
 
 /** The faults that reach into a process or its disk, which only a simulation can do. */
 export const SIMULATED_FAULTS: ReadonlySet<string> = new Set([...SLOWDOWN_KINDS, 'clock', 'corrupt-disk']);

@@ -5,10 +5,10 @@ import { judgeTransactions } from '../../../../engine/check/transactions/judge.t
 import { clientHistory, type ClientHistory } from '../../../../engine/scene/client-history.ts';
 import { HISTORY_MODELS, isIsolation, ISOLATION_MODELS } from '../../../../engine/scene/scene.ts';
 import type { TraceEvent } from '../../../../engine/sim/trace.ts';
-import { accessesOf, isOfOperation, pairOperations, writes, type Operation } from './operations.ts';
+import { accessesOf, isOfOperation, pairOperations, writes, type ServiceOperation } from './operations.ts';
 
 /** Refused requests say nothing about the keys, and neither do reads without an answer. */
-export function keepInformative(operations: readonly Operation[]): readonly Operation[] {
+export function keepInformative(operations: readonly ServiceOperation[]): readonly ServiceOperation[] {
   return operations.filter((each) => each.answer.type === 'ok' || (each.answer.type === 'unknown' && writes(each)));
 }
 
@@ -16,7 +16,7 @@ export function keepInformative(operations: readonly Operation[]): readonly Oper
  * A process does one thing at a time. A request of unknown outcome may still take effect, so it gets a process of its
  * own. Its client goes on in the same session, and still has to see what it wrote before.
  */
-function spansOf(operations: readonly Operation[], timeOf: (event: TraceEvent) => number) {
+function spansOf(operations: readonly ServiceOperation[], timeOf: (event: TraceEvent) => number) {
   const current = new Map<number, number>();
   let count = 0;
   return operations.map(({ client, invoked, returned, answer }) => {
@@ -33,7 +33,7 @@ const byOrder = ({ id }: TraceEvent): number => id;
  * A service's operations as a history of registers.
  * @param operations the telling ones
  */
-export function buildRegisterHistory(operations: readonly Operation[], timeOf = byOrder): RegisterHistory {
+export function buildRegisterHistory(operations: readonly ServiceOperation[], timeOf = byOrder): RegisterHistory {
   const spans = spansOf(operations, timeOf);
   return operations.map(({ request, answer }, index) => {
     const access = accessesOf(request)[0]!;
@@ -48,7 +48,7 @@ export function buildRegisterHistory(operations: readonly Operation[], timeOf = 
 
 const STATUS = { ok: 'committed', fail: 'aborted', unknown: 'unknown' } as const;
 
-export function buildTransactionHistory(operations: readonly Operation[]): TransactionHistory {
+export function buildTransactionHistory(operations: readonly ServiceOperation[]): TransactionHistory {
   const spans = spansOf(operations, byOrder);
   return operations.map(({ request, answer }, index) => {
     const { returned: completed, ...span } = spans[index]!;

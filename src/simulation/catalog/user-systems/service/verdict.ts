@@ -7,14 +7,14 @@ import { ISOLATION_MODELS } from '../../../../engine/scene/scene.ts';
 import { inWords } from '../../kit/format.ts';
 import { judgeRegisterHistory } from '../../kit/verdict.ts';
 import { buildRegisterHistory, keepInformative, buildTransactionHistory } from './history.ts';
-import type { Operation } from './operations.ts';
+import type { ServiceOperation } from './operations.ts';
 
-export interface Breach {
+export interface ConsistencyBreach {
   /** The model's name, as in a scenario: `linearizable`. */
   readonly model: string;
   /** Why the model is violated, in a sentence. */
   readonly why: string;
-  readonly operations: readonly Operation[];
+  readonly operations: readonly ServiceOperation[];
   /** The sentence's names for the operations, if it has any. */
   readonly names?: readonly string[];
 }
@@ -24,13 +24,13 @@ export interface ServiceVerdict {
   /** What holds, in a sentence. */
   readonly summary: string;
   /** The violations, the most telling one first. */
-  readonly breaches: readonly Breach[];
+  readonly breaches: readonly ConsistencyBreach[];
 }
 
 /** The first rungs of the ladder. Each implies the next. */
 const CHAIN = ['linearizable', 'sequentially consistent', 'causally consistent'] as const;
 
-export function judgeRegisters(all: readonly Operation[], nameOf: (node: NodeId) => string): ServiceVerdict {
+export function judgeRegisters(all: readonly ServiceOperation[], nameOf: (node: NodeId) => string): ServiceVerdict {
   const operations = keepInformative(all);
   const rungs =
     judgeRegisterHistory(buildRegisterHistory(operations), (id) => nameOf(operations[id]!.client))?.rungs ?? [];
@@ -66,7 +66,7 @@ function undecidedIn(models: readonly string[]): readonly string[] {
   return models.length === 0 ? [] : [`It is too long to tell whether it is ${inWords(models, 'or')}.`];
 }
 
-export function judgeIsolation(operations: readonly Operation[]): ServiceVerdict {
+export function judgeIsolation(operations: readonly ServiceOperation[]): ServiceVerdict {
   const { ruledOut, undecided, strongest, anomalies } = judgeTransactions(buildTransactionHistory(operations));
   const summary = [
     strongest.length === 0

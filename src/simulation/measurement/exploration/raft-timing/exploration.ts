@@ -4,7 +4,7 @@ import { electionCrashes, heartbeatIntervalOf, holdElection } from '../../model/
 import { expectedTerms, splitVoteProbability } from '../../model/elections/split-vote.ts';
 import { START_MODES } from '../../../catalog/consensus/raft/model/options.ts';
 import type { Values } from '../../../catalog/kit/definition.ts';
-import type { Exploration, Trial, TrialRun } from '../exploration.ts';
+import type { Exploration, ExplorationTrial, TrialRun } from '../exploration.ts';
 import { formatDuration } from '../../../catalog/kit/format.ts';
 import { resolveValues } from '../../../catalog/parameters.ts';
 import { RAFT_PARAMETERS } from '../../../catalog/consensus/raft/parameters.ts';
@@ -34,7 +34,7 @@ export const RAFT_TIMING: Exploration = {
   run,
 };
 
-function trials(values: Values): (seed: number) => Trial {
+function trials(values: Values): (seed: number) => ExplorationTrial {
   const setting = electionSetting(values);
   return (seed) => {
     const { time, terms, elected } = holdElection(setting, seed);

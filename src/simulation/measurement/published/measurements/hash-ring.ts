@@ -5,7 +5,7 @@ import {
   EQUAL_SHARES,
   RANDOM_TOKENS,
   type PlacementOptions,
-  type Strategy,
+  type RingStrategy,
 } from '../../../../engine/building-blocks/ring-strategies.ts';
 import type { Reproduction } from '../reproduction.ts';
 
@@ -22,7 +22,7 @@ export const ringReproductions: readonly Reproduction[] = TOKENS.map((tokens) =>
   unit: 'rings',
   samples: { full: 1_000, quick: 100, check: 3 },
   measure: (samples) => {
-    const balance = (strategy: Strategy, seed: number): number => {
+    const balance = (strategy: RingStrategy, seed: number): number => {
       const options: PlacementOptions = { replicas: REPLICAS, tokens, partitions: SERVERS.length * tokens, seed };
       return balanceOf(strategy.ringOf(strategy.place(SERVERS, [], options), options));
     };

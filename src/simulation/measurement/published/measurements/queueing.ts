@@ -16,7 +16,7 @@ export interface QueueSetting {
   readonly variation: number;
 }
 
-export interface Network {
+export interface QueueingNetwork {
   readonly id: string;
   /** Arrivals per millisecond. */
   readonly rate: number;
@@ -36,7 +36,7 @@ export const NETWORKS = {
     rate: 0.1,
     stages: [[exponential(1, 5)], [exponential(1, 10), exponential(1, 14)], [exponential(2, 12)]],
   },
-} as const satisfies Record<string, Network>;
+} as const satisfies Record<string, QueueingNetwork>;
 
 export const queueingReproductions: readonly Reproduction[] = Object.values(NETWORKS).map((network) => ({
   id: network.id,
@@ -46,7 +46,7 @@ export const queueingReproductions: readonly Reproduction[] = Object.values(NETW
   measure: (jobs) => ({ quantities: measure(network, jobs) }),
 }));
 
-function designOf({ rate, stages }: Network): Design {
+function designOf({ rate, stages }: QueueingNetwork): Design {
   const users: Box = { id: 'users', label: 'Users', kind: 'users', settings: { rate: rate * 1_000, timeout: MINUTE } };
   const layers = stages.map((queues, stage) =>
     queues.map(({ servers, time, variation }, index): Box => {
@@ -65,7 +65,7 @@ function designOf({ rate, stages }: Network): Design {
 }
 
 /** Runs a queueing network and measures it. Times are in milliseconds, without the time on the network. */
-function measure(network: Network, jobs: number): Quantities {
+function measure(network: QueueingNetwork, jobs: number): Quantities {
   const design = designOf(network);
   const simulator = new Simulator({ system: designSystem(design), seed: 1 });
   const end = Math.ceil(((jobs / network.rate) * MILLISECOND) / SECOND) * SECOND;

@@ -8,7 +8,7 @@ import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../../engine/sim/time.ts';
 import { plain, type Reproduction } from '../reproduction.ts';
 
-export interface Workload {
+export interface ServerWorkload {
   readonly id: string;
   readonly kind: Kind;
   readonly settings: Partial<Settings>;
@@ -39,7 +39,7 @@ export const WORKLOADS = {
   redis: { id: 'Redis, GET and SET', kind: 'cache', settings: {}, rate: 150_000 },
   nginx: { id: 'nginx as a proxy', kind: 'balancer', settings: ONE_CORE, rate: 60_000 },
   service: { id: 'A small Node.js service', kind: 'service', settings: ONE_CORE, rate: 6_000 },
-} as const satisfies Record<string, Workload>;
+} as const satisfies Record<string, ServerWorkload>;
 
 export const serverReproductions: readonly Reproduction[] = Object.values(WORKLOADS).map((workload) => ({
   id: workload.id,
@@ -53,7 +53,7 @@ export const serverReproductions: readonly Reproduction[] = Object.values(WORKLO
  * Measures the successful requests per second. A small sample is run at a scale, so that it still lasts for two
  * seconds.
  */
-function measureThroughput({ kind, settings, rate, writes }: Workload, jobs: number): number {
+function measureThroughput({ kind, settings, rate, writes }: ServerWorkload, jobs: number): number {
   const design: Design = {
     boxes: [
       {

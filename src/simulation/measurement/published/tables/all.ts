@@ -1,5 +1,5 @@
 /** Every table, in the order of the report. */
-import type { Table } from '../table.ts';
+import type { PublishedTable } from '../table.ts';
 import { contentionTables } from './contention.ts';
 import { dynamoTables } from './dynamodb.ts';
 import { detectionTables } from './failure-detectors.ts';
@@ -15,7 +15,7 @@ import { stalenessTables } from './staleness.ts';
 import { storageTables } from './storage-engines.ts';
 import { supermarketTables } from './supermarket.ts';
 
-export const tables: readonly Table[] = [
+export const tables: readonly PublishedTable[] = [
   ...raftTables,
   ...stalenessTables,
   ...ringTables,

@@ -1,7 +1,7 @@
 /** Backoff and jitter under contention: the AWS Architecture Blog's simulator. */
 import type { Strategy } from '../../../../engine/queueing/backoff.ts';
 import { contentionId } from '../measurements/contention.ts';
-import type { Row, Table } from '../table.ts';
+import type { PublishedRow, PublishedTable } from '../table.ts';
 
 interface Figures {
   readonly strategy: Strategy;
@@ -24,7 +24,12 @@ interface Tolerances {
   readonly stated: boolean;
 }
 
-function rows(clients: number, [time, calls]: readonly [number, number], strategy: Strategy, near: Tolerances): Row[] {
+function rows(
+  clients: number,
+  [time, calls]: readonly [number, number],
+  strategy: Strategy,
+  near: Tolerances,
+): PublishedRow[] {
   const reproduction = contentionId(clients, strategy);
   const name = strategy === 'none' ? 'no backoff' : strategy;
   return [
@@ -47,7 +52,7 @@ function rows(clients: number, [time, calls]: readonly [number, number], strateg
   ];
 }
 
-function table(clients: number, tableRows: Row[], remark: string): Table {
+function table(clients: number, tableRows: PublishedRow[], remark: string): PublishedTable {
   return {
     section: '4',
     model: 'calls-under-load',
@@ -61,7 +66,7 @@ function table(clients: number, tableRows: Row[], remark: string): Table {
   };
 }
 
-export const contentionTables: readonly Table[] = [
+export const contentionTables: readonly PublishedTable[] = [
   table(
     10,
     FIGURES.flatMap(({ strategy, few }) => rows(10, few, strategy, { time: 0.12, calls: 0.04, stated: false })),

@@ -1,10 +1,10 @@
 /** Amazon's statements about the throughput of a DynamoDB table. */
 import { table } from '../measurements/dynamodb.ts';
-import type { Row, Table } from '../table.ts';
+import type { PublishedRow, PublishedTable } from '../table.ts';
 
 const GUIDE = 'Amazon, DynamoDB Developer Guide';
 
-function rate(reproduction: string, quantity: string, what: string, value: number): Row {
+function rate(reproduction: string, quantity: string, what: string, value: number): PublishedRow {
   return {
     id: `${reproduction}, ${quantity}`,
     what,
@@ -15,7 +15,7 @@ function rate(reproduction: string, quantity: string, what: string, value: numbe
   };
 }
 
-export const dynamoTables: readonly Table[] = [
+export const dynamoTables: readonly PublishedTable[] = [
   {
     section: '9',
     model: 'dynamodb',

@@ -1,9 +1,9 @@
 /** Failure detectors: when SWIM first probes a crashed member, and the values of phi. */
 import { power } from '../../../catalog/kit/model/numbers.ts';
 import { MEMBERS, PHI, probeId } from '../measurements/failure-detectors.ts';
-import type { Row, Table } from '../table.ts';
+import type { PublishedRow, PublishedTable } from '../table.ts';
 
-function phiRow(quantity: string, what: string, value: number, tolerance: number): Row {
+function phiRow(quantity: string, what: string, value: number, tolerance: number): PublishedRow {
   return {
     id: `${PHI}, ${quantity}`,
     what,
@@ -14,7 +14,7 @@ function phiRow(quantity: string, what: string, value: number, tolerance: number
   };
 }
 
-export const detectionTables: readonly Table[] = [
+export const detectionTables: readonly PublishedTable[] = [
   {
     section: '6.1',
     model: 'failure-detectors',

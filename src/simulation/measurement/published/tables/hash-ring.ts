@@ -1,11 +1,11 @@
 /** How evenly Dynamo's strategies divide the load. */
 import { ringId, TOKENS } from '../measurements/hash-ring.ts';
-import type { Table } from '../table.ts';
+import type { PublishedTable } from '../table.ts';
 
 /** The efficiencies as read off the paper's figure, in the order of TOKENS. */
 const EFFICIENCY = [0.61, 0.76, 0.87, 0.93];
 
-export const ringTables: readonly Table[] = [
+export const ringTables: readonly PublishedTable[] = [
   {
     section: '3',
     model: 'hash-ring',

@@ -1,17 +1,23 @@
 /** Amazon's statements about Lambda's limits and retries, and figures that follow from them. */
 import { table } from '../measurements/lambda.ts';
-import type { Row, Table } from '../table.ts';
+import type { PublishedRow, PublishedTable } from '../table.ts';
 
 const GUIDE = 'Amazon, Lambda Developer Guide';
 
-function row(reproduction: string, quantity: string, what: string, unit: Row['unit'], claim: Row['claim']): Row {
+function row(
+  reproduction: string,
+  quantity: string,
+  what: string,
+  unit: PublishedRow['unit'],
+  claim: PublishedRow['claim'],
+): PublishedRow {
   return { id: `${reproduction}, ${quantity}`, what, unit, claim, reproduction, quantity };
 }
 
-const about = (value: number): Row['claim'] => ({ kind: 'relative', value, tolerance: 0.05, stated: false });
-const exactly = (value: number): Row['claim'] => ({ kind: 'absolute', value, tolerance: 0, stated: true });
+const about = (value: number): PublishedRow['claim'] => ({ kind: 'relative', value, tolerance: 0.05, stated: false });
+const exactly = (value: number): PublishedRow['claim'] => ({ kind: 'absolute', value, tolerance: 0, stated: true });
 
-export const lambdaTables: readonly Table[] = [
+export const lambdaTables: readonly PublishedTable[] = [
   {
     section: '11',
     model: 'lambda',

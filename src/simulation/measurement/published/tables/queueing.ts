@@ -1,8 +1,8 @@
 /** Queueing theory, as the measure of the components that designs are made of. */
 import { ln } from '../../../../engine/sim/math.ts';
-import type { Unit } from '../claim.ts';
-import { NETWORKS, type Network, type QueueSetting } from '../measurements/queueing.ts';
-import type { Row, Table } from '../table.ts';
+import type { ClaimUnit } from '../claim.ts';
+import { NETWORKS, type QueueingNetwork, type QueueSetting } from '../measurements/queueing.ts';
+import type { PublishedRow, PublishedTable } from '../table.ts';
 
 /** The mean time before service: Erlang's C formula, and for one server that of Pollaczek and Khinchine. */
 function waitIn({ servers, time, variation }: QueueSetting, rate: number): number {
@@ -15,21 +15,21 @@ function waitIn({ servers, time, variation }: QueueSetting, rate: number): numbe
 }
 
 /** Computes a job's mean time in the network. By Jackson's theorem, each queue behaves as if it were alone. */
-function timeIn({ rate, stages }: Network): number {
+function timeIn({ rate, stages }: QueueingNetwork): number {
   const times = stages.flatMap((queues) =>
     queues.map((queue) => (queue.time + waitIn(queue, rate / queues.length)) / queues.length),
   );
   return times.reduce((sum, time) => sum + time, 0);
 }
 
-function row({ id }: Network, quantity: string, what: string, unit: Unit, value: number): Row {
+function row({ id }: QueueingNetwork, quantity: string, what: string, unit: ClaimUnit, value: number): PublishedRow {
   const claim = { kind: 'relative', value: Number(value.toPrecision(6)), tolerance: 0.02, stated: false } as const;
   return { id: `${id}: ${quantity}`, what: `${id}: ${what}`, unit, claim, reproduction: id, quantity };
 }
 
 const { half, busy, several, constant, jackson } = NETWORKS;
 
-export const queueingTables: readonly Table[] = [
+export const queueingTables: readonly PublishedTable[] = [
   {
     section: '14',
     model: 'design',

@@ -9,8 +9,8 @@ import {
   wanLogsId,
   type Range,
 } from '../measurements/raft.ts';
-import type { Claim } from '../claim.ts';
-import type { Row, Table } from '../table.ts';
+import type { PublishedClaim } from '../claim.ts';
+import type { PublishedRow, PublishedTable } from '../table.ts';
 
 const MODEL = 'raft';
 const THESIS = 'Ongaro, Consensus: Bridging Theory and Practice';
@@ -20,7 +20,7 @@ const PAPER = 'Ongaro and Ousterhout, In Search of an Understandable Consensus A
  * The tolerances of the strict check. Those for means, medians and 99th percentiles are from the source, the others are
  * ours.
  */
-const near = (value: number, tolerance: number, stated: boolean): Claim => ({
+const near = (value: number, tolerance: number, stated: boolean): PublishedClaim => ({
   kind: 'relative',
   value,
   tolerance,
@@ -36,8 +36,8 @@ interface WanFigures {
   readonly p99: number;
 }
 
-function wanTable(section: string, failed: number, figures: WanFigures): Table {
-  const row = (quantity: keyof WanFigures, what: string, tolerance: number, stated: boolean): Row => ({
+function wanTable(section: string, failed: number, figures: WanFigures): PublishedTable {
+  const row = (quantity: keyof WanFigures, what: string, tolerance: number, stated: boolean): PublishedRow => ({
     id: `${wanId(failed)}, ${quantity}`,
     what,
     unit: 'ms',
@@ -66,7 +66,7 @@ function wanTable(section: string, failed: number, figures: WanFigures): Table {
   };
 }
 
-const logsTable: Table = {
+const logsTable: PublishedTable = {
   section: '1.1',
   model: MODEL,
   title: 'Elections in a simulated WAN, logs that differ',
@@ -96,7 +96,7 @@ const logsTable: Table = {
   ],
 };
 
-const lanRow = ([minimum, maximum]: Range, what: string, quantity: string, claim: Claim): Row => ({
+const lanRow = ([minimum, maximum]: Range, what: string, quantity: string, claim: PublishedClaim): PublishedRow => ({
   id: `${lanId([minimum, maximum])}, ${quantity}`,
   what: `${minimum}–${maximum}: ${what}`,
   unit: 'ms',
@@ -104,9 +104,9 @@ const lanRow = ([minimum, maximum]: Range, what: string, quantity: string, claim
   reproduction: lanId([minimum, maximum]),
   quantity,
 });
-const magnitude = (value: number, stated: boolean): Claim => ({ kind: 'magnitude', value, stated });
+const magnitude = (value: number, stated: boolean): PublishedClaim => ({ kind: 'magnitude', value, stated });
 
-const lanTable: Table = {
+const lanTable: PublishedTable = {
   section: '1.2',
   model: MODEL,
   title: 'Time to detect and replace a crashed leader',
@@ -145,7 +145,7 @@ const SPLIT_VOTE_FIGURES: readonly (readonly [value: number, precision: number, 
   [0.148, 0.0005, 0.05],
 ];
 
-const splitTable: Table = {
+const splitTable: PublishedTable = {
   section: '1.3',
   model: MODEL,
   title: 'Split votes',
@@ -156,11 +156,11 @@ const splitTable: Table = {
     'Probability that nobody wins a term, where every message takes the same time, given as a share of the range of timeouts.',
   remark:
     'The closed form is compared to the last digit that is given, the simulation within three standard errors or more.',
-  rows: SPLIT_VOTES.flatMap((setting, index): Row[] => {
+  rows: SPLIT_VOTES.flatMap((setting, index): PublishedRow[] => {
     const { servers, alive, latency } = setting;
     const [value = 0, precision = 0, simulated = 0] = SPLIT_VOTE_FIGURES[index] ?? [];
     const what = `${alive} of ${servers} up, latency ${latency}`;
-    const row = (way: string, claim: Claim): Row => {
+    const row = (way: string, claim: PublishedClaim): PublishedRow => {
       const reproduction = `${splitVoteId(setting)}, ${way}`;
       return {
         id: reproduction,
@@ -178,7 +178,7 @@ const splitTable: Table = {
   }),
 };
 
-export const raftTables: readonly Table[] = [
+export const raftTables: readonly PublishedTable[] = [
   wanTable('1.1', 0, { mean: 430, p10: 375, p50: 410, p75: 446, p90: 489, p99: 832 }),
   wanTable('1.1', 1, { mean: 469, p10: 380, p50: 423, p75: 474, p90: 562, p99: 1004 }),
   logsTable,

@@ -1,8 +1,8 @@
 /** A metastable failure: the HotOS paper's example of request retries. */
 import { storm } from '../measurements/retry-storm.ts';
-import type { Row, Table } from '../table.ts';
+import type { PublishedRow, PublishedTable } from '../table.ts';
 
-const recovers = (reproduction: string, what: string): Row => ({
+const recovers = (reproduction: string, what: string): PublishedRow => ({
   id: `${reproduction}, recovered`,
   what,
   unit: 'share',
@@ -11,7 +11,7 @@ const recovers = (reproduction: string, what: string): Row => ({
   quantity: 'recovered',
 });
 
-export const stormTables: readonly Table[] = [
+export const stormTables: readonly PublishedTable[] = [
   {
     section: '7',
     model: 'retry-storm',

@@ -1,17 +1,23 @@
 /** Amazon's statements about S3 under load and contention. */
 import { table } from '../measurements/s3.ts';
-import type { Row, Table } from '../table.ts';
+import type { PublishedRow, PublishedTable } from '../table.ts';
 
 const GUIDE = 'Amazon, S3 User Guide';
 
-function row(reproduction: string, quantity: string, what: string, unit: Row['unit'], claim: Row['claim']): Row {
+function row(
+  reproduction: string,
+  quantity: string,
+  what: string,
+  unit: PublishedRow['unit'],
+  claim: PublishedRow['claim'],
+): PublishedRow {
   return { id: `${reproduction}, ${quantity}`, what, unit, claim, reproduction, quantity };
 }
 
-const rate = (value: number): Row['claim'] => ({ kind: 'relative', value, tolerance: 0.05, stated: false });
-const exactly = (value: number): Row['claim'] => ({ kind: 'absolute', value, tolerance: 0, stated: true });
+const rate = (value: number): PublishedRow['claim'] => ({ kind: 'relative', value, tolerance: 0.05, stated: false });
+const exactly = (value: number): PublishedRow['claim'] => ({ kind: 'absolute', value, tolerance: 0, stated: true });
 
-export const s3Tables: readonly Table[] = [
+export const s3Tables: readonly PublishedTable[] = [
   {
     section: '10',
     model: 's3',

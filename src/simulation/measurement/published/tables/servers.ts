@@ -1,16 +1,16 @@
 /** Real servers, as the measure of the numbers that a design assumes. scripts/measure-servers.ts writes the figures. */
-import { WORKLOADS, type Workload } from '../measurements/servers.ts';
-import type { Row, Table } from '../table.ts';
+import { WORKLOADS, type ServerWorkload } from '../measurements/servers.ts';
+import type { PublishedRow, PublishedTable } from '../table.ts';
 import real from './real-servers.json' with { type: 'json' };
 
-function row({ id }: Workload, value: number): Row {
+function row({ id }: ServerWorkload, value: number): PublishedRow {
   const claim = { kind: 'factor', value, factor: 2, stated: false } as const;
   return { id, what: id, unit: 'qps', claim, reproduction: id, quantity: 'throughput' };
 }
 
 const { postgres, redis, nginx, node } = real;
 
-export const serverTables: readonly Table[] = [
+export const serverTables: readonly PublishedTable[] = [
   {
     section: '15',
     model: 'design',

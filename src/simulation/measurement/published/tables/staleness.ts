@@ -1,5 +1,5 @@
 /** The staleness of reads in stores with small quorums. */
-import type { Claim } from '../claim.ts';
+import type { PublishedClaim } from '../claim.ts';
 import {
   EXPONENTIAL_QUORUM,
   freshAfter,
@@ -8,7 +8,7 @@ import {
   REGIONAL_QUORUMS,
   type PublishedQuorum,
 } from '../measurements/staleness.ts';
-import type { Row, Table } from '../table.ts';
+import type { PublishedRow, PublishedTable } from '../table.ts';
 
 const SOURCE = 'Bailis et al., Probabilistically Bounded Staleness for Practical Partial Quorums';
 
@@ -36,9 +36,9 @@ function row(
   quorum: PublishedQuorum,
   quantity: string,
   what: string,
-  claim: Claim,
-  unit: Row['unit'] = 'probability',
-): Row {
+  claim: PublishedClaim,
+  unit: PublishedRow['unit'] = 'probability',
+): PublishedRow {
   const reproduction = quorumId(quorum);
   return { id: `${reproduction}, ${quantity}`, what, unit, claim, reproduction, quantity };
 }
@@ -46,8 +46,8 @@ function row(
 /**
  * The published time is the point at which a noisy curve first reaches 99.9%, so the true share is only close to that.
  */
-function freshRow(quorum: PublishedQuorum): Row {
-  const claim: Claim =
+function freshRow(quorum: PublishedQuorum): PublishedRow {
+  const claim: PublishedClaim =
     quorum.after === 0
       ? { kind: 'above', bound: 0.9984, stated: false }
       : { kind: 'range', minimum: 0.9984, maximum: 0.9992, stated: false };
@@ -64,8 +64,8 @@ function rowsOf(
   quorum: PublishedQuorum,
   [read, write]: (typeof SLOWEST)[number],
   within: { readonly tolerance: number; readonly stated: boolean },
-): readonly Row[] {
-  const time = (value: number): Claim => ({ kind: 'relative', value, ...within });
+): readonly PublishedRow[] {
+  const time = (value: number): PublishedClaim => ({ kind: 'relative', value, ...within });
   const rows = [
     ...(quorum.writeQuorum === 1 && quorum.readQuorum === 1
       ? [
@@ -87,7 +87,7 @@ function rowsOf(
   }));
 }
 
-export const stalenessTables: readonly Table[] = [
+export const stalenessTables: readonly PublishedTable[] = [
   {
     section: '2.1',
     model: 'replicated-store',

@@ -1,8 +1,8 @@
 /** The cost of compaction in a log-structured merge tree. */
 import { lsmId, RATIOS, SPACE } from '../measurements/storage-engines.ts';
-import type { Row, Table } from '../table.ts';
+import type { PublishedRow, PublishedTable } from '../table.ts';
 
-function writesPerLevel(compaction: 'leveled' | 'tiered', ratio: number, value: number): Row {
+function writesPerLevel(compaction: 'leveled' | 'tiered', ratio: number, value: number): PublishedRow {
   const id = lsmId({ compaction, ratio });
   return {
     id,
@@ -14,7 +14,7 @@ function writesPerLevel(compaction: 'leveled' | 'tiered', ratio: number, value: 
   };
 }
 
-export const storageTables: readonly Table[] = [
+export const storageTables: readonly PublishedTable[] = [
   {
     section: '13.1',
     model: 'storage-engines',

@@ -3,7 +3,7 @@ import { fluidTimeInSystem } from '../../model/supermarket/fluid.ts';
 import type { SupermarketSetting } from '../../model/supermarket/supermarket.ts';
 import { balancerId } from '../measurements/balancing.ts';
 import { FLUID_MARKETS, PUBLISHED_MARKETS, supermarketId } from '../measurements/supermarket.ts';
-import type { Row, Table } from '../table.ts';
+import type { PublishedRow, PublishedTable } from '../table.ts';
 
 const SOURCE = 'Mitzenmacher, The Power of Two Choices in Randomized Load Balancing';
 const MODEL =
@@ -12,7 +12,7 @@ const MODEL =
 /** The published results of the simulation, in the order of the settings. */
 const SIMULATED = [1.27, 2.65, 3.46];
 
-function row(setting: SupermarketSetting, value: number, stated: boolean, id = supermarketId(setting)): Row {
+function row(setting: SupermarketSetting, value: number, stated: boolean, id = supermarketId(setting)): PublishedRow {
   const { choices, load } = setting;
   return {
     id,
@@ -24,7 +24,7 @@ function row(setting: SupermarketSetting, value: number, stated: boolean, id = s
   };
 }
 
-export const supermarketTables: readonly Table[] = [
+export const supermarketTables: readonly PublishedTable[] = [
   {
     section: '5',
     model: 'balancing',

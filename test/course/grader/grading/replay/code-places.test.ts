@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { CodePlaces } from '../../../../../src/course/grader/grading/replay/code-places.ts';
-import { Task } from '../../../../../src/course/grader/realm/task.ts';
+import { LearnerCall } from '../../../../../src/course/grader/realm/task.ts';
 
 const newPlaces = () => new CodePlaces({ placeOf: ({ line }) => line });
 
@@ -25,7 +25,7 @@ describe('the line behind an effect', () => {
 describe('the method of a step', () => {
   it("is the one that ran, not counting the test's own checks, and unknown if several did", () => {
     const places = newPlaces();
-    const call = (name) => places.call(name, () => new Task());
+    const call = (name) => places.call(name, () => new LearnerCall());
     call('A.check');
     places.beginStep();
     call('A.first');
@@ -38,7 +38,7 @@ describe('the method of a step', () => {
 
   it('is one that returns in it after a wait', () => {
     const places = newPlaces();
-    const task = places.call('A.save', () => new Task());
+    const task = places.call('A.save', () => new LearnerCall());
     places.endStep(0);
     task.settle({ kind: 'returned', text: '1' });
     places.endStep(1);

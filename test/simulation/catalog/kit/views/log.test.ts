@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Timeline } from '../../../../../src/simulation/catalog/amazon/kinesis/batches.ts';
+import { NumberColumns } from '../../../../../src/simulation/catalog/amazon/kinesis/batches.ts';
 import { bracket, cursor, inOrder, logLabel, logView } from '../../../../../src/simulation/catalog/kit/views/log.ts';
 import { placeMarkers } from '../../../../../webviews/kit/pictures/marker-labels.ts';
 import { thinHeadings, widthsOf } from '../../../../../webviews/simulation/views/log/layout.ts';
@@ -64,7 +64,7 @@ describe('the log view', () => {
   });
 
   it('keeps an early focus of a long timeline in sight', () => {
-    const timeline = new Timeline(40, 5);
+    const timeline = new NumberColumns(40, 5);
     assert.equal(
       timeline.numbers.map((_, column) => timeline.headingOf(column)).join(' '),
       '3 4 5 6 7 8 9 10 … 34 35 36 37 38 39 40',

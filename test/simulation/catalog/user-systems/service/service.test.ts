@@ -3,9 +3,9 @@ import type { TraceEvent } from '../../../../../src/engine/sim/trace.ts';
 import { serviceHistory } from '../../../../../src/simulation/catalog/user-systems/service/history.ts';
 import {
   pairOperations,
-  type Answer,
-  type Content,
-  type Request,
+  type ServiceAnswer,
+  type KeyContent,
+  type ServiceRequest,
 } from '../../../../../src/simulation/catalog/user-systems/service/operations.ts';
 import {
   judgeIsolation,
@@ -13,7 +13,7 @@ import {
   type ServiceVerdict,
 } from '../../../../../src/simulation/catalog/user-systems/service/verdict.ts';
 
-type Step = readonly [client: number, id: number, message: Request | Answer];
+type Step = readonly [client: number, id: number, message: ServiceRequest | ServiceAnswer];
 
 function eventsOf(...steps: readonly Step[]): readonly TraceEvent[] {
   return steps.map(([client, id, message], index) => {
@@ -27,7 +27,7 @@ function eventsOf(...steps: readonly Step[]): readonly TraceEvent[] {
 
 const read = (key: string) => ({ type: 'read', key }) as const;
 const write = (key: string, value: number) => ({ type: 'write', key, value }) as const;
-const ok = (...values: Content[]): Answer => ({ type: 'ok', values });
+const ok = (...values: KeyContent[]): ServiceAnswer => ({ type: 'ok', values });
 const told = ({ summary, breaches }: ServiceVerdict) => [
   summary,
   ...breaches.map(({ model, why }) => `${model}: ${why}`),
@@ -62,7 +62,10 @@ describe('the history of a service', () => {
   });
 
   it('shows write skew as snapshot isolation that isn’t serializable', () => {
-    const skew = (key: string): Request => ({ type: 'transaction', accesses: [read('x'), read('y'), write(key, 1)] });
+    const skew = (key: string): ServiceRequest => ({
+      type: 'transaction',
+      accesses: [read('x'), read('y'), write(key, 1)],
+    });
     const events = eventsOf([1, 1, skew('x')], [2, 1, skew('y')], [1, 1, ok(null, null)], [2, 1, ok(null, null)]);
     const { summary, breaches } = judgeIsolation(pairOperations(events));
     assert.equal(summary, 'The strongest level that the history allows: strong-snapshot-isolation.');

@@ -1,7 +1,7 @@
 /** A dot for each read that missed the cache, and an arrow for each query that went on to the database. */
 import { useRef } from 'preact/hooks';
 import { MAX_MISSES, type Misses } from '../../../../../src/shared/contract/simulation/views/subjects/caching.ts';
-import { traceHead, traceLine, type Line } from '../../../../kit/pictures/arrows.ts';
+import { traceHead, traceLine, type ArrowLine } from '../../../../kit/pictures/arrows.ts';
 import type { Point } from '../../../../kit/pictures/geometry.ts';
 import { useSize } from '../../../../kit/pictures/size.ts';
 
@@ -25,7 +25,7 @@ export function MissFan({ reads, queries }: Misses) {
     return { x: width / 2 + (offset + 0.5) * spacing, y: (rows - Math.floor(index / DOTS_PER_ROW) - 0.5) * spacing };
   };
   const isBold = arrows <= MAX_BOLD;
-  const lines = Array.from({ length: arrows }, (_, index): Line => {
+  const lines = Array.from({ length: arrows }, (_, index): ArrowLine => {
     const start = placeOf(index);
     // The rows' arrows end side by side, and at different heights, so that each has a visible head.
     const row = Math.floor(index / DOTS_PER_ROW);

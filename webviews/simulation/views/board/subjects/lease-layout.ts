@@ -3,11 +3,11 @@ import type { BoardView } from '../../../../../src/shared/contract/simulation/vi
 import type { Timeline } from '../../../../../src/shared/contract/simulation/views/subjects/lease.ts';
 import { measureBold, type Measure } from '../../../../kit/pictures/text.ts';
 import { centerOf, type Rect, type Size } from '../../../../kit/pictures/geometry.ts';
-import { routeMessages, type Route } from '../../../../kit/pictures/message-routes.ts';
-import { placeOnLine, type Line } from '../../../../kit/pictures/arrows.ts';
+import { routeMessages, type MessageRoute } from '../../../../kit/pictures/message-routes.ts';
+import { placeOnLine, type ArrowLine } from '../../../../kit/pictures/arrows.ts';
 import { BOLD_PADDING, type DrawnArrow } from '../lines.ts';
 
-export interface Scale {
+export interface LeaseScale {
   /** The position of a time, from 0 to 1. */
   readonly at: (time: number) => number;
   /** The stretches that are shortened. */
@@ -27,10 +27,10 @@ export interface TimelineLayout {
   readonly width: number;
   /** The middle of each lane. */
   readonly lanes: readonly number[];
-  readonly scale: Scale;
+  readonly scale: LeaseScale;
   readonly bars: readonly DrawnBar[];
   readonly arrows: readonly DrawnArrow[];
-  readonly routes: readonly Route[];
+  readonly routes: readonly MessageRoute[];
 }
 
 const BAR_HEIGHT = 32;
@@ -39,7 +39,7 @@ const CARD_GAP = 12;
 const [LEAST, AHEAD, GROWTH] = [3, 0.6, 0.5];
 
 /** Builds the time scale. It is linear, except that a learner's long wait doesn't squeeze what came before it. */
-export function buildScale({ from, unit, bars, arrows }: Timeline, now: number): Scale {
+export function buildScale({ from, unit, bars, arrows }: Timeline, now: number): LeaseScale {
   const ends = [...bars, ...arrows].flatMap((each) => [each.from, each.until ?? now]);
   const times = [...new Set([from, now, ...ends])].filter((at) => at >= from && at <= now).sort((a, b) => a - b);
   const gaps = times.slice(1).map((until, index) => ({ start: times[index]!, duration: until - times[index]! }));
@@ -77,7 +77,7 @@ export function layOutTimeline(
     lanes[cards.findIndex(({ id, node }) => key === id || key === node)]!;
   const scale = buildScale(timeline, time);
   const xOf = (at: number): number => left + width * scale.at(at);
-  const between = (from: number, to: number, x: number, endX: number): Line => {
+  const between = (from: number, to: number, x: number, endX: number): ArrowLine => {
     const edge = (Math.sign(to - from) * BAR_HEIGHT) / 2;
     return { start: { x, y: from + edge }, end: { x: endX, y: to - edge } };
   };
@@ -96,7 +96,7 @@ export function layOutTimeline(
     ...heads,
     ...lanes.map((y) => ({ x: left, y: y - BAR_HEIGHT / 2, width, height: BAR_HEIGHT })),
   ];
-  const labeled = (line: Line, arrow: DrawnArrow['arrow']): DrawnArrow => {
+  const labeled = (line: ArrowLine, arrow: DrawnArrow['arrow']): DrawnArrow => {
     const length = measure(arrow.text) + (arrow.isBold ? BOLD_PADDING : 6);
     const beside = (line.end.y > line.start.y ? 1 : -1) * (length / 2 + 6);
     const preferred = arrow.isBold ? [0, beside, -beside] : [-beside, beside];

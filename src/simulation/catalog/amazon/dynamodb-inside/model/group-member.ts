@@ -4,7 +4,7 @@
  */
 import { withOverrides } from '../../../../../engine/sim/context.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import { Stateful, type Parts } from '../../../../../engine/sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import type { Micros } from '../../../../../engine/sim/time.ts';
 import type { MultiPaxosMessage, MultiPaxosNote } from '../../../consensus/multi-paxos/model/messages.ts';
 import { Lease } from './lease.ts';
@@ -61,7 +61,7 @@ export class GroupMember extends Stateful {
     this.state = { members: this.paxos.members, queue: [], writing: null, heard: null, doubters: null };
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { paxos: this.paxos, lease: this.lease };
   }
 

@@ -5,7 +5,7 @@
  */
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { SECOND } from '../../../../../engine/sim/time.ts';
 import type { Slot } from '../../../consensus/multi-paxos/model/messages.ts';
 import { GroupMember, type MemberOptions, type Task } from './group-member.ts';
@@ -62,7 +62,7 @@ export class StorageNode extends Actor<InsideMessage, InsideNote, StorageOptions
     });
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { member: this.member };
   }
 

@@ -4,7 +4,7 @@
  */
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { MILLISECOND, type Micros } from '../../../../../engine/sim/time.ts';
 import type { Throughput } from '../../dynamodb/model/admission-control.ts';
 import { budgetOf, unitsOf, type Budget, type Operation } from '../../dynamodb/model/capacity.ts';
@@ -60,7 +60,7 @@ export abstract class FrontEnd extends Actor<TransactionMessage, TransactionNote
     this.buckets = { read: bucket(options.throughput.read), write: bucket(options.throughput.write) };
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return this.buckets;
   }
 

@@ -4,7 +4,7 @@
  */
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { SECOND, type Micros } from '../../../../../engine/sim/time.ts';
 import type { Budget } from './capacity.ts';
 import { BURST_SECONDS } from '../../../../../engine/building-blocks/dynamodb-limits.ts';
@@ -57,7 +57,7 @@ export class AdmissionControl extends Actor<DynamoMessage, DynamoNote> {
     this.buckets = { read: bucket(read), write: bucket(write) };
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { ...this.buckets, ...(this.index && { index: this.index }) };
   }
 

@@ -1,7 +1,7 @@
 /** Knows where all partitions are. It answers the lookups of routers, up to a limit per second. */
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { itemsOf, type Past } from '../../../../../engine/sim/past.ts';
 import type { DynamoMessage, DynamoNote } from './messages.ts';
 import { TokenBucket } from './token-bucket.ts';
@@ -22,7 +22,7 @@ export class MetadataService extends Actor<DynamoMessage, DynamoNote> {
     this.bucket = new TokenBucket({ perSecond: capacity, seconds: 1 }, context.now());
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { bucket: this.bucket };
   }
 

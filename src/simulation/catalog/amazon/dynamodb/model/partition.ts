@@ -3,7 +3,7 @@
  * After minutes of high load it is split, at a point that depends on the requested keys (ATC 2022, section 4.4).
  */
 import type { NodeId } from '../../../../../engine/sim/process.ts';
-import { Stateful, type Parts } from '../../../../../engine/sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import type { Micros } from '../../../../../engine/sim/time.ts';
 import type { Throughput } from './admission-control.ts';
 import type { Budget } from './capacity.ts';
@@ -67,7 +67,7 @@ export class Partition extends Stateful {
     this.share = range.share && createBuckets(range.share, BURST_SECONDS, now);
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { buckets: this.allBuckets, load: this.load };
   }
 

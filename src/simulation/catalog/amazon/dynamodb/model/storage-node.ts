@@ -4,7 +4,7 @@
  */
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { MINUTE } from '../../../../../engine/sim/time.ts';
 import type { Budget } from './capacity.ts';
 import { includes, scaleFlows, total, clipFlows } from './key-space.ts';
@@ -28,7 +28,7 @@ export class StorageNode extends Actor<DynamoMessage, DynamoNote, StorageOptions
     this.partitions = rangesOn(context.store, options).map((range) => this.partitionOf(range));
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { partitions: this.partitions };
   }
 

@@ -1,5 +1,5 @@
 /** What a stream promises: acknowledged records stay, and a key's records are processed in order, at least once. */
-import type { Goal } from '../../../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../engine/check/liveness.ts';
 import type { Monitor, Property, Violation } from '../../../../../engine/check/monitor.ts';
 import type { Simulator } from '../../../../../engine/sim/simulator.ts';
 import { Stateful } from '../../../../../engine/sim/stateful.ts';
@@ -72,7 +72,7 @@ export class StreamSafety extends Stateful implements Monitor<StreamMessage> {
   }
 }
 
-export const ALL_PROCESSED: Goal<StreamMessage> = {
+export const ALL_PROCESSED: LivenessGoal<StreamMessage> = {
   property: STREAM_PROPERTIES.progress,
   begin: () => null,
   isReached({ nodes }) {

@@ -5,7 +5,7 @@
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import { withOverrides } from '../../../../../engine/sim/context.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import type { MultiPaxosMessage, MultiPaxosNote, Value } from '../../../consensus/multi-paxos/model/messages.ts';
 import type { MultiPaxosOptions } from '../../../consensus/multi-paxos/model/options.ts';
 import { MultiPaxosServer } from '../../../consensus/multi-paxos/model/server.ts';
@@ -59,7 +59,7 @@ export class StorageNode extends Actor<StreamMessage, StreamNote> {
     this.paxos = new MultiPaxosServer(inner, REPLICATION);
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { paxos: this.paxos };
   }
 

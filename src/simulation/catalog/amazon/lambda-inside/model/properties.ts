@@ -1,5 +1,5 @@
 /** What Lambda promises of a synchronous invocation. That it runs only once isn't among it. */
-import type { Goal } from '../../../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../engine/check/liveness.ts';
 import type { Monitor, Property, Violation } from '../../../../../engine/check/monitor.ts';
 import type { Simulator } from '../../../../../engine/sim/simulator.ts';
 import { Stateful } from '../../../../../engine/sim/stateful.ts';
@@ -42,7 +42,7 @@ export class InvokeSafety extends Stateful implements Monitor<InvokeMessage> {
   }
 }
 
-export const ALL_ANSWERED: Goal<InvokeMessage> = {
+export const ALL_ANSWERED: LivenessGoal<InvokeMessage> = {
   property: INVOKE_PROPERTIES.progress,
   begin: () => null,
   isReached: ({ nodes }) => nodes.some(({ life }) => life instanceof Caller && life.state.open.size === 0),

@@ -1,5 +1,5 @@
 /** One function of an account: its environments, and the results of its invocations second by second. */
-import { Stateful, type Parts } from '../../../../../engine/sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import type { Micros } from '../../../../../engine/sim/time.ts';
 import type { Past } from '../../../../../engine/sim/past.ts';
 import { Environments } from './environments.ts';
@@ -61,7 +61,7 @@ export class LambdaFunction extends Stateful {
     };
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { environments: this.environments };
   }
 

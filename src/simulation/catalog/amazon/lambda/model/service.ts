@@ -5,7 +5,7 @@
 import { UserError } from '../../../../../shared/util/user-error.ts';
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { SECOND, type Micros } from '../../../../../engine/sim/time.ts';
 import { concurrencyLeft, environmentsFor, fairPart, place } from './concurrency.ts';
 import type { Run } from './environments.ts';
@@ -56,7 +56,7 @@ export class LambdaService extends Actor<LambdaMessage, LambdaNote, ServiceOptio
     );
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { functions: this.functions };
   }
 

@@ -7,7 +7,7 @@
  */
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, DurableStore, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { MILLISECOND } from '../../../../../engine/sim/time.ts';
 import { chainOn } from './configuration.ts';
 import { CONFIGURATION, FIRST_CHAIN, JOURNAL, QUORUM } from './layout.ts';
@@ -44,7 +44,7 @@ export class JournalNode extends Actor<InsideMessage, InsideNote, JournalOptions
     this.publisher = new Publisher(context);
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { publisher: this.publisher };
   }
 

@@ -5,7 +5,7 @@
  */
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { MILLISECOND } from '../../../../../engine/sim/time.ts';
 import { StorageNode } from '../../dynamodb/model/storage-node.ts';
 import { ALL_KEYS, partsOf } from '../../dynamodb/model/key-space.ts';
@@ -52,7 +52,7 @@ export class IndexServer extends Actor<S3Message, S3Note> {
     };
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { traffic: this.traffic };
   }
 

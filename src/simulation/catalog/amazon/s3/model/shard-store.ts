@@ -4,7 +4,7 @@
  */
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { SECOND } from '../../../../../engine/sim/time.ts';
 import { interpolateShard, type Code, type Shard } from './erasure-code.ts';
 import type { S3Message, S3Note } from './messages.ts';
@@ -36,7 +36,7 @@ export class ShardStore extends Actor<S3Message, S3Note, ShardStoreOptions> {
     this.updates = new SoftUpdates(context, options.diskWrites);
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { updates: this.updates };
   }
 

@@ -3,10 +3,10 @@
  * in Database Systems", 1987, section 7.3 (AC1 to AC5). The checks read only the logs, because votes and decisions look
  * the same in all protocols. A participant's log keeps its decisions, as its data would.
  */
-import type { Goal } from '../../../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../engine/check/liveness.ts';
 import type { Monitor, Property, Violation } from '../../../../../engine/check/monitor.ts';
 import type { Liveness } from '../../../../../engine/check/search/goals.ts';
-import type { Invariant, NodeView, WorldView } from '../../../../../engine/check/search/model.ts';
+import type { Invariant, WorldNode, WorldView } from '../../../../../engine/check/search/model.ts';
 import type { Process } from '../../../../../engine/sim/process.ts';
 import { Stateful } from '../../../../../engine/sim/stateful.ts';
 import { entriesIn } from '../../../../../engine/sim/storage.ts';
@@ -143,9 +143,9 @@ interface SearchedLedger extends NamedLedger {
 }
 
 /** Caches the ledgers of nodes in searched worlds, because a search checks the same few node states again and again. */
-const known = new WeakMap<NodeView, SearchedLedger>();
+const known = new WeakMap<WorldNode, SearchedLedger>();
 
-function ledgerIn(node: NodeView): SearchedLedger {
+function ledgerIn(node: WorldNode): SearchedLedger {
   let ledger = known.get(node);
   if (!ledger) {
     const entries = buildLedger(entriesIn(node.disk.log));
@@ -194,7 +194,7 @@ interface Settling {
   readonly isSettled: boolean;
 }
 
-export const TERMINATION: Goal<unknown> = {
+export const TERMINATION: LivenessGoal<unknown> = {
   property: ATOMIC_COMMITMENT.termination,
   begin: () => null,
   isReached: ({ nodes }) =>

@@ -11,7 +11,7 @@
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import { withOverrides } from '../../../../../engine/sim/context.ts';
 import type { Context, NodeId, Plain } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { parseTransaction, type TransactionId } from '../../atomic-commitment/model/transaction.ts';
 import type { Index, RaftMessage, RaftNote } from '../../raft/model/messages.ts';
 import { RaftServer } from '../../raft/model/server.ts';
@@ -55,7 +55,7 @@ export class GroupMember extends Actor<GroupMessage, GroupNote, MemberOptions> i
     this.participant = new Participant(this);
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { raft: this.raft, table: this.table, coordinator: this.coordinator };
   }
 

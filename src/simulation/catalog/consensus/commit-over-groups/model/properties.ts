@@ -5,7 +5,7 @@
  */
 import type { Monitor, Violation } from '../../../../../engine/check/monitor.ts';
 import type { Liveness } from '../../../../../engine/check/search/goals.ts';
-import type { Invariant, NodeView } from '../../../../../engine/check/search/model.ts';
+import type { Invariant, WorldNode } from '../../../../../engine/check/search/model.ts';
 import type { Node } from '../../../../../engine/sim/node.ts';
 import type { DurableLog } from '../../../../../engine/sim/process.ts';
 import type { Simulator } from '../../../../../engine/sim/simulator.ts';
@@ -114,9 +114,9 @@ function transactionsIn(log: DurableLog, from: Index, to: Index): readonly Trans
 }
 
 /** A cache. Members in the same state are the same object, so each is read only once. */
-const readings = new WeakMap<NodeView, Standing>();
+const readings = new WeakMap<WorldNode, Standing>();
 
-function readingOf(node: NodeView): Standing {
+function readingOf(node: WorldNode): Standing {
   let reading = readings.get(node);
   if (!reading) {
     const transactions = (node.state as CapturedMember | undefined)?.table.states ?? new Map();

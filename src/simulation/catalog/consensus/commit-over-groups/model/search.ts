@@ -3,7 +3,7 @@
  * group a begins.
  */
 import type { SearchProblem } from '../../../../../engine/check/search/goals.ts';
-import type { Bounds, NodeView } from '../../../../../engine/check/search/model.ts';
+import type { Bounds, WorldNode } from '../../../../../engine/check/search/model.ts';
 import type { Term } from '../../raft/model/messages.ts';
 import type { GroupMember, CapturedMember } from './member.ts';
 import type { GroupMessage } from './messages.ts';
@@ -38,7 +38,7 @@ export function groupProblem(
   const { nodes } = groupSystem({ ...parameters, groups, members }, (context, options) =>
     standingStill(create(context, options)),
   );
-  const within = ({ nodes: views }: { readonly nodes: readonly NodeView[] }) =>
+  const within = ({ nodes: views }: { readonly nodes: readonly WorldNode[] }) =>
     views.every(({ state }) => ((state as CapturedMember | undefined)?.raft.currentTerm ?? 0) <= LATEST_TERM);
   const bounds: Bounds =
     timeouts === undefined ? { crashes, synchronous: true } : { crashes, restarts: true, timers: timeouts };

@@ -2,7 +2,7 @@
  * What must hold in every state of a search. A state has no history, so the checks read the chosen values from the
  * disks, and earlier statements from the messages.
  */
-import type { Invariant, NodeView, WorldView } from '../../../../../engine/check/search/model.ts';
+import type { Invariant, WorldNode, WorldView } from '../../../../../engine/check/search/model.ts';
 import { entriesIn } from '../../../../../engine/sim/storage.ts';
 import type { MultiPaxosClient } from './client.ts';
 import type { Entry, MultiPaxosMessage } from './messages.ts';
@@ -26,7 +26,7 @@ interface Evidence {
 /** A cache, by what is chosen at each node. A search asks for the same few combinations again and again. */
 const evidences = new Map<string, Evidence>();
 const EVIDENCES = 10_000;
-const texts = new WeakMap<NodeView, string>();
+const texts = new WeakMap<WorldNode, string>();
 
 function gatherCached({ nodes }: World): Evidence {
   const key = nodes.map(textOf).join('|');
@@ -38,17 +38,17 @@ function gatherCached({ nodes }: World): Evidence {
   return evidence;
 }
 
-function textOf(node: NodeView): string {
+function textOf(node: WorldNode): string {
   let text = texts.get(node);
   if (text === undefined) texts.set(node, (text = `${node.name} ${JSON.stringify(chosenBy(node))}`));
   return text;
 }
 
-function chosenBy({ disk }: NodeView): readonly Entry[] {
+function chosenBy({ disk }: WorldNode): readonly Entry[] {
   return (entriesIn(disk.log) as readonly Entry[]).filter(({ chosen }) => chosen);
 }
 
-function gather(nodes: readonly NodeView[]): Evidence {
+function gather(nodes: readonly WorldNode[]): Evidence {
   const chosen = new Chosen();
   let conflict: PropertyViolation | undefined;
   for (const node of nodes)
@@ -56,18 +56,18 @@ function gather(nodes: readonly NodeView[]): Evidence {
   return { chosen, conflict };
 }
 
-function serverIn({ state }: NodeView): CapturedServer | undefined {
+function serverIn({ state }: WorldNode): CapturedServer | undefined {
   return typeof state === 'object' && state !== null && 'replica' in state ? (state as CapturedServer) : undefined;
 }
 
 type ClientState = MultiPaxosClient['state'];
 
-function clientIn({ state }: NodeView): ClientState | undefined {
+function clientIn({ state }: WorldNode): ClientState | undefined {
   return typeof state === 'object' && state !== null && 'answered' in state ? (state as ClientState) : undefined;
 }
 
 /** Whether some of what was executed is gone, because only snapshots are left of deleted slots. */
-function isPartial(nodes: readonly NodeView[], chosen: Chosen): boolean {
+function isPartial(nodes: readonly WorldNode[], chosen: Chosen): boolean {
   return nodes.some(({ disk }) => {
     const collected = disk.cells.get('collected');
     return typeof collected === 'number' && collected >= chosen.firstUnknown;

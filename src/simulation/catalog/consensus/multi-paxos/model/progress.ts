@@ -1,5 +1,5 @@
 /** What a cluster must achieve once faults have stopped. */
-import type { Goal } from '../../../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../engine/check/liveness.ts';
 import type { Process } from '../../../../../engine/sim/process.ts';
 import { MultiPaxosClient } from './client.ts';
 import type { MultiPaxosMessage, Slot } from './messages.ts';
@@ -13,7 +13,7 @@ interface Begun {
   readonly executed: Slot;
 }
 
-export const MULTI_PAXOS_PROGRESS: Goal<MultiPaxosMessage> = {
+export const MULTI_PAXOS_PROGRESS: LivenessGoal<MultiPaxosMessage> = {
   property: MULTI_PAXOS_PROPERTIES.progress,
   begin: ({ nodes }): Begun => ({
     serials: nodes.map(({ life }) => (life instanceof MultiPaxosClient ? life.state.serial : 0)),

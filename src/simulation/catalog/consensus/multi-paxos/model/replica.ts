@@ -4,7 +4,7 @@
  * van Renesse and Altinbuken 2015, section 4.2).
  */
 import type { NodeId } from '../../../../../engine/sim/process.ts';
-import { Stateful, type Parts } from '../../../../../engine/sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { StateMachine, type StateRecord } from '../../key-value/model/state-machine.ts';
 import type { Entry, MultiPaxosMessage, Report, Slot, Snapshot } from './messages.ts';
 import type { Server } from './parts.ts';
@@ -30,7 +30,7 @@ export class Replica extends Stateful {
     this.server = server;
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { machine: this.machine };
   }
 

@@ -6,7 +6,7 @@
  */
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import type { CommandResult } from '../../key-value/model/commands.ts';
 import { majority } from '../../paxos/model/ballots.ts';
 import { Acceptor } from './acceptor.ts';
@@ -47,7 +47,7 @@ export class MultiPaxosServer extends Actor<MultiPaxosMessage, MultiPaxosNote, M
     this.replica = new Replica(this);
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     const { acceptor, log, candidacy, leadership, replica } = this;
     return { acceptor, log, candidacy, leadership, replica };
   }

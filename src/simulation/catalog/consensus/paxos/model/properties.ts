@@ -5,7 +5,7 @@
  * acceptors has accepted it, even if no node knows it yet.
  */
 import { UserError } from '../../../../../shared/util/user-error.ts';
-import type { Goal } from '../../../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../engine/check/liveness.ts';
 import type { Monitor, Property, Violation } from '../../../../../engine/check/monitor.ts';
 import type { Invariant, WorldView } from '../../../../../engine/check/search/model.ts';
 import type { DurableStore, NodeId } from '../../../../../engine/sim/process.ts';
@@ -362,7 +362,7 @@ function withItem<Part extends 'issued' | 'acceptances' | 'learned'>(
 }
 
 /** The goal that a value is chosen and learned. If nothing was proposed, the goal is reached. */
-export function chosenAndLearned(layout: readonly NodeRoles[]): Goal<PaxosMessage> {
+export function chosenAndLearned(layout: readonly NodeRoles[]): LivenessGoal<PaxosMessage> {
   const ensemble = ensembleOf(layout);
   return {
     property: PAXOS_PROPERTIES.progress,

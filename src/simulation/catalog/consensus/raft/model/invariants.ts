@@ -3,7 +3,7 @@
  * who leads, what is in the logs, and what each server believes to be committed. Leader Append-Only compares two
  * moments, so only `RaftSafety` checks it, which watches whole runs.
  */
-import type { Invariant, NodeView } from '../../../../../engine/check/search/model.ts';
+import type { Invariant, WorldNode } from '../../../../../engine/check/search/model.ts';
 import { entriesIn } from '../../../../../engine/sim/storage.ts';
 import { sameEntry } from './log.ts';
 import type { Entry, Index, RaftMessage, Snapshot, Term } from './messages.ts';
@@ -23,16 +23,16 @@ export interface ServerView {
 }
 
 /** Nodes in the same state are the same object, so each state is read only once. */
-const readings = new WeakMap<NodeView, ServerView>();
+const readings = new WeakMap<WorldNode, ServerView>();
 
 /** What the invariants read of a node, cached. Clients have no log, so nothing is ever wrong with them. */
-export function viewOf(node: NodeView): ServerView {
+export function viewOf(node: WorldNode): ServerView {
   let reading = readings.get(node);
   if (!reading) readings.set(node, (reading = read(node)));
   return reading;
 }
 
-function read({ name, state, disk }: NodeView): ServerView {
+function read({ name, state, disk }: WorldNode): ServerView {
   const snapshot = disk.cells.get('snapshot') as Snapshot | undefined;
   const entries = entriesIn(disk.log) as readonly Entry[];
   const running = isServer(state) ? state : undefined;

@@ -1,11 +1,11 @@
 /** What a cluster must achieve once faults have stopped. */
-import type { Goal } from '../../../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../engine/check/liveness.ts';
 import { isKeyValue } from '../../key-value/model/commands.ts';
 import { RaftClient } from './client.ts';
 import type { RaftMessage } from './messages.ts';
 
 /** Raft's goal: there is a leader, and it commits and answers commands that clients send from now on. */
-export const RAFT_PROGRESS: Goal<RaftMessage> = {
+export const RAFT_PROGRESS: LivenessGoal<RaftMessage> = {
   property: {
     id: 'progress',
     title: 'Progress',

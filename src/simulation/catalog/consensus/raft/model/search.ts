@@ -5,7 +5,7 @@
  */
 import { UserError } from '../../../../../shared/util/user-error.ts';
 import type { SearchProblem } from '../../../../../engine/check/search/goals.ts';
-import type { Bounds, NodeView } from '../../../../../engine/check/search/model.ts';
+import type { Bounds, WorldNode } from '../../../../../engine/check/search/model.ts';
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import { withOverrides } from '../../../../../engine/sim/context.ts';
 import type { Context, NodeId, Process } from '../../../../../engine/sim/process.ts';
@@ -77,7 +77,7 @@ function validate({ commands, crashes, timers = 0, maximalTerm, maximalLength }:
   demand('The greatest length of a log', maximalLength, 0);
 }
 
-function isWithin(node: NodeView, maximalTerm: Term, maximalLength: Index): boolean {
+function isWithin(node: WorldNode, maximalTerm: Term, maximalLength: Index): boolean {
   const { term, lastIndex } = viewOf(node);
   return term <= maximalTerm && lastIndex <= maximalLength;
 }

@@ -7,7 +7,7 @@
  */
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { StateMachine } from '../../key-value/model/state-machine.ts';
 import { Changes } from './changes.ts';
 import type { Result } from './commands.ts';
@@ -63,7 +63,7 @@ export class RaftServer extends Actor<RaftMessage, RaftNote, RaftOptions> implem
     this.reads = new Reads(this);
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     const { log, machine, elections, replication, snapshots, changes, transfer, reads } = this;
     return { log, machine, elections, replication, snapshots, changes, transfer, reads };
   }

@@ -2,7 +2,7 @@
  * What failure detectors guarantee: nothing about time while there are faults, and correct results once they have
  * stopped.
  */
-import type { Goal } from '../../../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../engine/check/liveness.ts';
 import type { Property } from '../../../../../engine/check/monitor.ts';
 import { Detector } from './detector.ts';
 import type { DetectorMessage } from './messages.ts';
@@ -18,7 +18,7 @@ export const DETECTOR_PROPERTIES = {
   },
 } as const satisfies Record<string, Property>;
 
-export const EVERYBODY_IS_TRUSTED: Goal<DetectorMessage> = {
+export const EVERYBODY_IS_TRUSTED: LivenessGoal<DetectorMessage> = {
   property: DETECTOR_PROPERTIES.truth,
   begin: () => null,
   isReached: ({ nodes }) =>

@@ -1,5 +1,5 @@
 /** A rumor spreads: in each round, every node that knows it tells a few random others (Demers et al. 1987). */
-import type { Goal } from '../../../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../engine/check/liveness.ts';
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
 import type { System } from '../../../../../engine/sim/system.ts';
@@ -63,7 +63,7 @@ export class Gossiper extends Actor<Rumor, Heard> {
   }
 }
 
-export const EVERYBODY_KNOWS: Goal<Rumor> = {
+export const EVERYBODY_KNOWS: LivenessGoal<Rumor> = {
   property: {
     id: 'everybody-knows',
     title: 'Everybody knows',

@@ -9,17 +9,17 @@ import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../../../engine/sim/time.ts';
 import type { Past } from '../../../../../engine/sim/past.ts';
 import type { NumberedRing, RingMessage, RingNote } from './messages.ts';
-import { balanceOf, KEYS, ownersOf, type Token } from '../../../../../engine/building-blocks/ring.ts';
-import type { PlacementOptions, Strategy } from '../../../../../engine/building-blocks/ring-strategies.ts';
+import { balanceOf, KEYS, ownersOf, type RingToken } from '../../../../../engine/building-blocks/ring.ts';
+import type { PlacementOptions, RingStrategy } from '../../../../../engine/building-blocks/ring-strategies.ts';
 
 export interface Placement extends PlacementOptions {
-  readonly strategy: Strategy;
+  readonly strategy: RingStrategy;
 }
 
 /** A ring, and what is needed to create the next one. */
 interface Made extends NumberedRing {
   readonly members: readonly NodeId[];
-  readonly tokens: readonly Token[];
+  readonly tokens: readonly RingToken[];
 }
 
 interface Change {

@@ -2,7 +2,7 @@
 import type { Anomaly, AnomalyName } from '../../../../../engine/check/transactions/anomalies.ts';
 import type { TransactionHistory } from '../../../../../engine/check/transactions/history.ts';
 import { judgeTransactions } from '../../../../../engine/check/transactions/judge.ts';
-import { RULED_OUT_BY, type Level } from '../../../../../engine/check/transactions/levels.ts';
+import { RULED_OUT_BY, type IsolationLevel } from '../../../../../engine/check/transactions/levels.ts';
 import type { TransactionId } from './messages.ts';
 import { buildHistory, withoutVersions, type Steps } from './history.ts';
 import type { Key } from './statements.ts';
@@ -24,14 +24,14 @@ export interface IsolationAnomaly {
   readonly arrows: readonly StepDependency[];
   readonly meaning: string;
   /** The isolation levels that forbid it. */
-  readonly rulesOut: readonly Level[];
+  readonly rulesOut: readonly IsolationLevel[];
 }
 
 /** The anomalies of a run, and the isolation levels that it rules out. */
 export interface IsolationVerdict {
   readonly findings: readonly IsolationAnomaly[];
   /** The isolation levels that can't explain what the transactions read. */
-  readonly ruledOut: readonly Level[];
+  readonly ruledOut: readonly IsolationLevel[];
 }
 
 /** Leaves out anomalies that exist only because of client order or real time. */

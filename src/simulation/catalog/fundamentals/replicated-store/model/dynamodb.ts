@@ -4,7 +4,7 @@
  */
 import { withOverrides } from '../../../../../engine/sim/context.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { GroupMember, type Task } from '../../../amazon/dynamodb-inside/model/group-member.ts';
 import type { GroupMessage, GroupNote } from '../../../amazon/dynamodb-inside/model/messages.ts';
 import type { KeyValueCommand } from '../../../consensus/key-value/model/commands.ts';
@@ -41,7 +41,7 @@ export class EventuallyConsistentReads extends Replica {
     );
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { member: this.member };
   }
 

@@ -3,7 +3,7 @@
  * results.
  */
 import { UserError } from '../../../../../shared/util/user-error.ts';
-import { Stateful, type Parts } from '../../../../../engine/sim/stateful.ts';
+import { Stateful, type StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { Load } from '../../../patterns/calls-under-load/model/load.ts';
 import { upTo, type Settings } from '../../../patterns/calls-under-load/model/settings.ts';
 import type { Past } from '../../../../../engine/sim/past.ts';
@@ -157,7 +157,7 @@ export class StorageClients extends Metered<StorageMessage, StorageNote> {
     this.dealings = engines.map((engine) => new Dealings(engine));
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { dealings: this.dealings, reads: this.reads, writes: this.writes };
   }
 

@@ -5,7 +5,7 @@
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import { drawLatency } from '../../../../../engine/sim/latency.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../../../engine/sim/time.ts';
 import type { Ring } from '../../../../../engine/building-blocks/ring.ts';
 import type { Past } from '../../../../../engine/sim/past.ts';
@@ -114,7 +114,7 @@ export class Balancer extends Actor<BalancingMessage, BalancingNote> {
     this.tally = new Tally(context.now());
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { health: this.health, tally: this.tally };
   }
 

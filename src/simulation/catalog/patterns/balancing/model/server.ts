@@ -2,7 +2,7 @@
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import { drawLatency } from '../../../../../engine/sim/latency.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { MILLISECOND, type Micros } from '../../../../../engine/sim/time.ts';
 import { onOrOff, readSetting, upTo, whole, type Settings } from '../../calls-under-load/model/settings.ts';
 import { WorkQueue } from '../../../kit/model/work-queue.ts';
@@ -50,7 +50,7 @@ export class BalancedServer extends Actor<BalancingMessage> {
     this.state = { options: { ...options, isBroken: false }, known: [] };
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { queue: this.queue };
   }
 

@@ -1,6 +1,6 @@
 /** Many users behind one web server, modeled as one node. Users whose page takes too long leave and don't retry. */
 import { Actor } from '../../../../../engine/sim/actor.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { Load, popular } from '../../calls-under-load/model/load.ts';
 import { whole, type Settings } from '../../calls-under-load/model/settings.ts';
 import { Tally } from '../../calls-under-load/model/tally.ts';
@@ -55,7 +55,7 @@ export class CachingClients extends Actor<CachingMessage, CachingNote> {
     this.tally = new Tally(context.now());
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { reads: this.reads, writes: this.writes, tally: this.tally };
   }
 

@@ -1,5 +1,5 @@
 /** A database that handles a few queries at a time. The others wait in a queue, even if their clients have given up. */
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { readSetting, whole, type Settings } from '../../calls-under-load/model/settings.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
 import type { DurableStore } from '../../../../../engine/sim/process.ts';
@@ -58,7 +58,7 @@ export class Database extends Metered<CachingMessage, CachingNote> {
     this.state = { options, past: null, stampedes: new Set(), queries: 0 };
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { queue: this.queue };
   }
 

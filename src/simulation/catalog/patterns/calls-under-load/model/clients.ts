@@ -3,7 +3,7 @@
  * is ignored. What happens next depends on retries, their budget and a circuit breaker.
  */
 import { Actor } from '../../../../../engine/sim/actor.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { backoff, STRATEGIES, type Strategy } from '../../../../../engine/queueing/backoff.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../../../engine/sim/time.ts';
@@ -89,7 +89,7 @@ export class CallingClients extends Actor<CallsMessage, CallsNote> {
     this.tally = new Tally(context.now());
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     const { load, breaker, budget, tally } = this;
     return { load, breaker, budget, tally };
   }

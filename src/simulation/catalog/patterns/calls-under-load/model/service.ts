@@ -5,7 +5,7 @@
  */
 import { Actor } from '../../../../../engine/sim/actor.ts';
 import type { Context, NodeId } from '../../../../../engine/sim/process.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { SECOND, type Micros } from '../../../../../engine/sim/time.ts';
 import type { Past } from '../../../../../engine/sim/past.ts';
 import { Breaker, type Generation } from '../../../../../engine/queueing/breaker.ts';
@@ -98,7 +98,7 @@ export class QueueingService extends Actor<CallsMessage, CallsNote> {
     };
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { breaker: this.breaker, rateLimit: this.rateLimit };
   }
 

@@ -2,7 +2,7 @@
  * The guarantees of an event-sourced bank. The checks read the store's log, the table that answers queries, and what
  * clients saw.
  */
-import type { Goal } from '../../../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../engine/check/liveness.ts';
 import type { Monitor, Property, Violation } from '../../../../../engine/check/monitor.ts';
 import type { Invariant } from '../../../../../engine/check/search/model.ts';
 import type { Simulator } from '../../../../../engine/sim/simulator.ts';
@@ -215,7 +215,7 @@ export const BANK_INVARIANTS = [
   },
 }));
 
-export const ALL_ANSWERED: Goal<BankMessage> = {
+export const ALL_ANSWERED: LivenessGoal<BankMessage> = {
   property: BANK_PROPERTIES.progress,
   begin: () => null,
   isReached: ({ nodes }) => {

@@ -1,5 +1,5 @@
 /** What a producer expects of a partition: each acknowledged record stays in the log, once. */
-import type { Goal } from '../../../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../engine/check/liveness.ts';
 import type { Monitor, Property, Violation } from '../../../../../engine/check/monitor.ts';
 import type { Simulator } from '../../../../../engine/sim/simulator.ts';
 import { Stateful } from '../../../../../engine/sim/stateful.ts';
@@ -65,7 +65,7 @@ export class KafkaSafety extends Stateful implements Monitor<KafkaMessage> {
   }
 }
 
-export const ALL_ACKNOWLEDGED: Goal<KafkaMessage> = {
+export const ALL_ACKNOWLEDGED: LivenessGoal<KafkaMessage> = {
   property: KAFKA_PROPERTIES.progress,
   begin: () => null,
   isReached: ({ nodes }) => nodes.some(({ life }) => life instanceof Producer && life.state.buffer.length === 0),

@@ -2,7 +2,7 @@
  * The purpose of a lock, and the guarantees of a lease. The first two properties are checked on the store's log and on
  * what clients were told.
  */
-import type { Goal } from '../../../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../engine/check/liveness.ts';
 import type { Monitor, Property, Violation } from '../../../../../engine/check/monitor.ts';
 import type { Invariant } from '../../../../../engine/check/search/model.ts';
 import { readingOf, type ClockState } from '../../../../../engine/sim/clock.ts';
@@ -182,7 +182,7 @@ function doneIn(state: unknown): number {
   return typeof state === 'object' && state !== null && 'done' in state ? Number(state.done) : 0;
 }
 
-export const WORK_IS_DONE: Goal<LeaseMessage> = {
+export const WORK_IS_DONE: LivenessGoal<LeaseMessage> = {
   property: LEASE_PROPERTIES.progress,
   begin: () => null,
   isReached: ({ nodes }) =>

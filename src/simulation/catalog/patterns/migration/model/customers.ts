@@ -4,7 +4,7 @@
  */
 import { UserError } from '../../../../../shared/util/user-error.ts';
 import { Actor } from '../../../../../engine/sim/actor.ts';
-import type { Parts } from '../../../../../engine/sim/stateful.ts';
+import type { StatefulParts } from '../../../../../engine/sim/stateful.ts';
 import { Load, popular } from '../../calls-under-load/model/load.ts';
 import { readSetting, whole, type Settings } from '../../calls-under-load/model/settings.ts';
 import type { Past } from '../../../../../engine/sim/past.ts';
@@ -128,7 +128,7 @@ export class Customers extends Actor<MigrationMessage, MigrationNote> {
     };
   }
 
-  protected override get parts(): Parts {
+  protected override get parts(): StatefulParts {
     return { reads: this.reads, changes: this.changes };
   }
 

@@ -1,6 +1,6 @@
 /** What a saga guarantees, checked on the orchestrator's log and the services' ledgers. */
 import { capitalized } from '../../../../../shared/util/text.ts';
-import type { Goal } from '../../../../../engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../engine/check/liveness.ts';
 import type { Monitor, Property, Violation } from '../../../../../engine/check/monitor.ts';
 import type { Invariant } from '../../../../../engine/check/search/model.ts';
 import { namesOf, type NameOf } from '../../../../../engine/sim/names.ts';
@@ -168,7 +168,7 @@ export const SAGA_INVARIANTS = [SAGA_PROPERTIES.charge, SAGA_PROPERTIES.stock, S
   }),
 );
 
-export const ORDERS_END: Goal<SagaMessage> = {
+export const ORDERS_END: LivenessGoal<SagaMessage> = {
   property: SAGA_PROPERTIES.end,
   begin: () => null,
   isReached: ({ nodes }) => listOrdersUnderWay(readable(nodes[ORCHESTRATOR]!.disk.log)).size === 0,

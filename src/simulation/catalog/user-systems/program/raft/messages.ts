@@ -11,7 +11,7 @@ import { countIn, type RaftState } from './state.ts';
 const MAX_EVENTS_BACK = 2_000;
 
 /** A message that carries a term was sent or delivered. */
-export interface Exchange {
+export interface TermMessage {
   readonly isDelivery: boolean;
   readonly from: number;
   readonly to: number;
@@ -20,17 +20,17 @@ export interface Exchange {
   readonly isGranted: boolean | undefined;
 }
 
-export interface History {
+export interface MessageHistory {
   /** The exchanges, oldest first. */
-  readonly exchanges: readonly Exchange[];
+  readonly exchanges: readonly TermMessage[];
   /** Whether the exchanges go back to the start of the run. */
   readonly isWhole: boolean;
 }
 
-export function readRecentHistory({ trace, step }: TracedMoment<unknown>, contentOf: ContentOf): History {
+export function readRecentHistory({ trace, step }: TracedMoment<unknown>, contentOf: ContentOf): MessageHistory {
   const end = trace.eventsUntil(step);
   const row = emptyRow();
-  const exchanges: Exchange[] = [];
+  const exchanges: TermMessage[] = [];
   for (let event = Math.max(0, end - MAX_EVENTS_BACK); event < end; event++) {
     trace.read(event, row);
     const isDelivery = row.code === EVENT_CODES.deliver;
@@ -44,7 +44,7 @@ export function readRecentHistory({ trace, step }: TracedMoment<unknown>, conten
 }
 
 /** The server itself and those that it has written to in a term. With several Raft groups, that isn't every server. */
-export function findGroup(server: number, term: number, { exchanges }: History): readonly number[] {
+export function findGroup(server: number, term: number, { exchanges }: MessageHistory): readonly number[] {
   const sent = exchanges.filter((each) => !each.isDelivery && each.from === server && each.term === term);
   return [...new Set([server, ...sent.map(({ to }) => to)])];
 }
@@ -56,7 +56,7 @@ export function findGroup(server: number, term: number, { exchanges }: History):
 export function votesFor(
   server: number,
   { role, term }: RaftState,
-  { exchanges, isWhole }: History,
+  { exchanges, isWhole }: MessageHistory,
 ): number | undefined {
   const hasStart = isWhole || exchanges.some((each) => !each.isDelivery && each.from === server && each.term < term);
   const received = exchanges.filter((each) => each.isDelivery && each.to === server && each.term === term);

@@ -1,5 +1,5 @@
 /** Raft's picture for a learner's own servers. It has only what their state and their messages reveal. */
-import type { LegendEntry, NetworkView, Tally } from '../../../../../shared/contract/simulation/views/network.ts';
+import type { LegendEntry, NetworkView, VoteTally } from '../../../../../shared/contract/simulation/views/network.ts';
 import { counted } from '../../../../../shared/util/numbers.ts';
 import { majority } from '../../../consensus/raft/model/quorum.ts';
 import type { Node } from '../../../../../engine/sim/node.ts';
@@ -10,7 +10,15 @@ import { withholdTick } from '../../../consensus/raft/counts.ts';
 import type { Teller } from '../story.ts';
 import type { ContentOf } from '../words.ts';
 import { logTable } from './log-table.ts';
-import { grantIn, findGroup, isRoutine, labelOf, readRecentHistory, votesFor, type History } from './messages.ts';
+import {
+  grantIn,
+  findGroup,
+  isRoutine,
+  labelOf,
+  readRecentHistory,
+  votesFor,
+  type MessageHistory,
+} from './messages.ts';
 import { entryAt, lengthOf, readNodeLog, readNodeRaftState, type RaftState } from './state.ts';
 
 type Moment = PicturedMoment<unknown>;
@@ -27,7 +35,7 @@ const RING: readonly LegendEntry[] = [
   { sign: 'routine', text: 'heartbeat or ack' },
 ];
 
-export interface Reading {
+export interface RaftReading {
   readonly contentOf: ContentOf;
   readonly tell: Teller;
   /** Whether the logs have their place before there is an entry, so that the servers don't move. */
@@ -38,7 +46,7 @@ export interface Reading {
 
 export function drawLearnersNetwork(
   named: Moment,
-  { contentOf, tell, expectsEntries, evidenceOf }: Reading,
+  { contentOf, tell, expectsEntries, evidenceOf }: RaftReading,
 ): NetworkView {
   // A disc has no room for "server 0".
   const shortName = (node: number): string => named.nameOf(node).replace(/^server /, 'S');
@@ -123,7 +131,7 @@ function describeServer(
 }
 
 interface Counting {
-  readonly history: History;
+  readonly history: MessageHistory;
   readonly servers: readonly Server[];
   readonly hasNewVote: boolean;
 }
@@ -138,7 +146,7 @@ function drawTally(
   state: RaftState,
   members: readonly number[],
   { history, servers, hasNewVote }: Counting,
-): Tally | undefined {
+): VoteTally | undefined {
   if (members.length < 2) return undefined;
   const { role, term, log, commitIndex } = state;
   const needs = majority(members.length);

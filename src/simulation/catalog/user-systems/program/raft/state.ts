@@ -4,7 +4,7 @@ import { findField, roleIn, shownBy } from '../appearance.ts';
 
 const ROLES = ['follower', 'candidate', 'leader'] as const;
 
-export interface Entry {
+export interface RaftLogEntry {
   readonly term: number;
   /** The entry's command; undefined in a log that holds only terms. */
   readonly command: string | undefined;
@@ -13,7 +13,7 @@ export interface Entry {
 export interface Log {
   /** How many entries a snapshot has replaced. */
   readonly start: number;
-  readonly entries: readonly Entry[];
+  readonly entries: readonly RaftLogEntry[];
 }
 
 /** Whatever the program doesn't show is undefined. */
@@ -56,7 +56,7 @@ export function lengthOf({ start, entries }: Log): number {
 }
 
 /** Indexes count from 1. */
-export function entryAt(log: Log | undefined, index: number): Entry | undefined {
+export function entryAt(log: Log | undefined, index: number): RaftLogEntry | undefined {
   return log?.entries[index - log.start - 1];
 }
 
@@ -65,7 +65,7 @@ export function countIn(value: unknown, field: string): number | undefined {
   return isCount(found) ? found : undefined;
 }
 
-export function entryIn(value: unknown): Entry | undefined {
+export function entryIn(value: unknown): RaftLogEntry | undefined {
   const term = isCount(value) ? value : countIn(value, 'term');
   const command = findField(value, 'command');
   return term === undefined ? undefined : { term, command: typeof command === 'string' ? command : undefined };

@@ -13,7 +13,7 @@ import {
   parseTransaction,
   renameParticipants,
 } from '../../../../../../src/simulation/catalog/consensus/atomic-commitment/model/transaction.ts';
-import type { NodeView } from '../../../../../../src/engine/check/search/model.ts';
+import type { WorldNode } from '../../../../../../src/engine/check/search/model.ts';
 import { Disk } from '../../../../../../src/engine/sim/storage.ts';
 import { Simulator } from '../../../../../../src/engine/sim/simulator.ts';
 import type { NodeSpec } from '../../../../../../src/engine/sim/system.ts';
@@ -47,7 +47,7 @@ const IDLE = { onStart() {}, onRestart() {}, onMessage() {}, onTimer() {} };
 describe('the properties of atomic commitment', () => {
   it('detect violations in logs, in a search', () => {
     for (const { p1, p2, breaks } of CASES) {
-      const nodes = [p1, p2].map((records, id): NodeView => {
+      const nodes = [p1, p2].map((records, id): WorldNode => {
         const disk = new Disk(() => undefined);
         for (const record of records) disk.log.append(record);
         return { id, name: `p${id + 1}`, isUp: true, state: null, disk: disk.capture(), timers: [] };

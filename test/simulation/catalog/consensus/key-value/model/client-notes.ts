@@ -6,10 +6,10 @@ import {
 } from '../../../../../../src/simulation/catalog/consensus/key-value/model/history.ts';
 import type { NodeId } from '../../../../../../src/engine/sim/process.ts';
 import type { Micros } from '../../../../../../src/engine/sim/time.ts';
-import { EVENT_CODES, type Recorder, type TraceEvent } from '../../../../../../src/engine/sim/trace.ts';
+import { EVENT_CODES, type TraceRecorder, type TraceEvent } from '../../../../../../src/engine/sim/trace.ts';
 
 /** Records only the notes of clients, which are enough for the history of a run. */
-export class ClientNotes implements Recorder {
+export class ClientNotes implements TraceRecorder {
   readonly notes: Pick<TraceEvent, 'kind' | 'time' | 'node' | 'payload'>[] = [];
   private readonly firstClient: NodeId;
 

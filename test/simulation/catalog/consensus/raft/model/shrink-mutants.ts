@@ -1,7 +1,7 @@
 /** Shrinks runs of broken servers. */
-import type { FailingRun } from '../../../../../../src/engine/check/shrinking/run-shrinker.ts';
-import type { Subject } from '../../../../../../src/engine/check/shrinking/failing-run.ts';
-import { Progress } from '../../../../../../src/engine/check/liveness.ts';
+import type { FailingInput } from '../../../../../../src/engine/check/shrinking/run-shrinker.ts';
+import type { ShrinkSubject } from '../../../../../../src/engine/check/shrinking/failing-run.ts';
+import { LivenessMonitor } from '../../../../../../src/engine/check/liveness.ts';
 import { Monitors } from '../../../../../../src/engine/check/monitor.ts';
 import type { RaftMessage } from '../../../../../../src/simulation/catalog/consensus/raft/model/messages.ts';
 import { RAFT_PROGRESS } from '../../../../../../src/simulation/catalog/consensus/raft/model/progress.ts';
@@ -31,7 +31,10 @@ export interface ClusterParameters {
 }
 
 /** @param asksForProgress whether the bug prevents progress. If it doesn't, progress isn't checked */
-export function clusters(create: ServerFactory, asksForProgress: boolean): Subject<ClusterParameters, RaftMessage> {
+export function clusters(
+  create: ServerFactory,
+  asksForProgress: boolean,
+): ShrinkSubject<ClusterParameters, RaftMessage> {
   // Without requests there is no progress, and that isn't a bug.
   const mayBe = ({ thinkTime, readers, clients }: RaftParameters) =>
     !asksForProgress || (thinkTime > 0 && readers < clients);
@@ -43,7 +46,7 @@ export function clusters(create: ServerFactory, asksForProgress: boolean): Subje
     monitor({ faultsStop }) {
       const safety = new RaftSafety();
       return asksForProgress
-        ? new Monitors([safety, new Progress(RAFT_PROGRESS, { faultsStop, within: PROGRESS_WITHIN })])
+        ? new Monitors([safety, new LivenessMonitor(RAFT_PROGRESS, { faultsStop, within: PROGRESS_WITHIN })])
         : safety;
     },
     always: ({ raft, faultsStop }) =>
@@ -77,7 +80,7 @@ export function findFailingRaftRun(
   { given, create }: RaftMutant,
   first: number,
   patience: number,
-): FailingRun<ClusterParameters> | undefined {
+): FailingInput<ClusterParameters> | undefined {
   for (let seed = first; seed < first + patience; seed++) {
     const { violation, simulator, conditions } = hunt(seed, given, create);
     if (!violation) continue;

@@ -1,5 +1,5 @@
 /** A server that joins and one that leaves, under faults that are drawn from the seed. */
-import type { Goal } from '../../../../../../src/engine/check/liveness.ts';
+import type { LivenessGoal } from '../../../../../../src/engine/check/liveness.ts';
 import type { RingMessage } from '../../../../../../src/simulation/catalog/fundamentals/hash-ring/model/messages.ts';
 import { RingOperator } from '../../../../../../src/simulation/catalog/fundamentals/hash-ring/model/operator.ts';
 import {
@@ -27,7 +27,7 @@ export function faultedRing(seed: number, factory?: ServerFactory) {
   return { system, schedule, safety: () => new RingSafety(), goal: CHANGED };
 }
 
-const CHANGED: Goal<RingMessage> = {
+const CHANGED: LivenessGoal<RingMessage> = {
   property: RING_PROPERTIES.copies,
   begin: () => null,
   isReached: ({ nodes }) => nodes.some(({ life }) => life instanceof RingOperator && life.stored.next === null),

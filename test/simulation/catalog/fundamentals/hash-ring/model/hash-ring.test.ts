@@ -7,7 +7,7 @@ import {
   EQUAL_SHARES,
   MODULO,
   RANDOM_TOKENS,
-  type Strategy,
+  type RingStrategy,
 } from '../../../../../../src/engine/building-blocks/ring-strategies.ts';
 import { ringSystem } from '../../../../../../src/simulation/catalog/fundamentals/hash-ring/model/system.ts';
 import { RingSafety } from '../../../../../../src/simulation/catalog/fundamentals/hash-ring/model/properties.ts';
@@ -19,7 +19,7 @@ const FIVE = [0, 1, 2, 3, 4];
 const SIX = [...FIVE, 5];
 
 /** The ring of five servers, and that of six. */
-function growing(strategy: Strategy, seed: number): readonly [Ring, Ring] {
+function growing(strategy: RingStrategy, seed: number): readonly [Ring, Ring] {
   const options = { ...ringParameters({}), seed };
   const before = strategy.place(FIVE, [], options);
   return [strategy.ringOf(before, options), strategy.ringOf(strategy.place(SIX, before, options), options)];
