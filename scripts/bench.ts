@@ -1,6 +1,7 @@
 /**
  * Runs benchmarks in test/bench, and prints each line when it's measured: our result, its floor, and their ratio. It
- * measures what this machine can run, and names the rest.
+ * measures what this machine can run, and names the rest. The `entry` benchmarks have no floors, and print the tables of
+ * docs/reference/performance.md.
  *
  *   node scripts/bench.ts            a short set
  *   node scripts/bench.ts NAME …     the files whose names begin with these
@@ -24,7 +25,7 @@ interface Benchmark {
   readonly default: (
     leaveOut: LeaveOut,
     only?: readonly string[],
-  ) => Promise<readonly Row[]> | Iterable<Row> | AsyncIterable<Row>;
+  ) => Promise<readonly Row[]> | Iterable<Row> | AsyncIterable<Row | string>;
 }
 
 /** The benchmarks that run by default. They need no build, browser or compiler. */
@@ -48,7 +49,11 @@ function printLine(ours: string, spread: string, floor: string, ratio: string, n
   console.log(`${ours.padStart(13)} ${spread.padStart(23)} ${floor.padStart(13)} ${ratio.padStart(8)}  ${name}`);
 }
 
+let hasHeading = false;
+
 function printRow({ name, unit, ours, floor, ratio, spread }: Row): void {
+  if (!hasHeading) printLine('ours', 'lowest – highest', 'floor', 'ratio', 'benchmark');
+  hasHeading = true;
   const number = (value: number): string => value.toLocaleString('en', { maximumFractionDigits: unit ? 2 : 0 });
   const suffix = unit ? ` ${unit}` : '/s';
   printLine(number(ours) + suffix, spread.map(number).join(' – '), number(floor) + suffix, ratio.toFixed(3), name);
@@ -60,7 +65,10 @@ async function measure(file: string): Promise<void> {
     const benchmark = (await import(pathToFileURL(inProject(file)).href)) as Benchmark;
     const leaveOut: LeaveOut = (what, why) => console.log(`Not measured: ${what}. ${why}`);
     const rows = await benchmark.default(leaveOut, values.only?.split(','));
-    for await (const row of rows) printRow(row);
+    for await (const row of rows) {
+      if (typeof row === 'string') console.log(row);
+      else printRow(row);
+    }
   } catch (error) {
     console.error(`Failed: ${file}.`, error);
     process.exitCode = 1;
@@ -68,7 +76,6 @@ async function measure(file: string): Promise<void> {
 }
 
 const names = chooseBenchmarks();
-printLine('ours', 'lowest – highest', 'floor', 'ratio', 'benchmark');
 for (const name of names) await measure(`test/bench/${name}.bench.ts`);
 if (names === SHORT_SET)
   console.log(`\nMore by name, or with --all: ${all.filter((name) => !names.includes(name)).join(', ')}.`);

@@ -5,23 +5,19 @@
  * slows them alike.
  *
  * `welcome` is a newcomer's Home, and `home` has a plan. `--only home,lesson` chooses panels.
- * `DSM_PROFILES=FOLDER` saves CPU profiles of the extension host there.
  */
-import { mkdir, symlink } from 'node:fs/promises';
-import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import raft from '../../exercises/core/topics/raft/topic.json' with { type: 'json' };
 import type { LeaveOut } from '../../scripts/bench.ts';
 import { chromiumProblem } from '../../scripts/lib/chromium.ts';
 import { root } from '../../scripts/lib/project.ts';
-import { openWorkbench, type Workbench } from '../harness/workbench.ts';
+import type { Workbench } from '../harness/workbench.ts';
 import { marksOf } from './lib/marks.ts';
 import { checkOut, PREVIOUS } from './lib/release.ts';
-import { buildIn, costRow, median, type Row } from './lib/rows.ts';
+import { costRow, median, type Row } from './lib/rows.ts';
+import { openTimedWindow, SETTLING_MS, timeCommand } from './lib/window.ts';
 
 const WINDOWS = Number(process.env['DSM_REPETITIONS'] ?? 5);
-/** A new window goes on working for a while, and so does a panel after its first frame. */
-const SETTLING_MS = 1_500;
 
 interface Panel {
   readonly title: string;
@@ -71,13 +67,7 @@ export default async function bench(leaveOut: LeaveOut, only = Object.keys(PANEL
   };
   try {
     for (const [version, checkout] of Object.entries({ [PREVIOUS.version]: checkOut(PREVIOUS.commit), now: root })) {
-      buildIn(checkout, ['host', 'lab', 'webviews', 'schemas']);
-      const workbench = await openWorkbench({
-        asStarted: true,
-        isStock: false,
-        install: (dataFolder) => installByLink(checkout, dataFolder),
-        extensions: ['bare-webview', 'stopwatch'],
-      });
+      const workbench = await openTimedWindow(checkout);
       versions.set(version, workbench);
       // The browser's first webview also installs VS Code's service worker, which happens once for each user.
       await open(workbench, BARE, 'warm-up');
@@ -100,12 +90,6 @@ export default async function bench(leaveOut: LeaveOut, only = Object.keys(PANEL
   ];
 }
 
-/** An installed extension starts differently from one under development. */
-async function installByLink(checkout: string, dataFolder: string): Promise<void> {
-  await mkdir(path.join(dataFolder, 'extensions'), { recursive: true });
-  await symlink(checkout, path.join(dataFolder, 'extensions', 'distributed-systems-mastery'), 'junction');
-}
-
 /** A reload starts a new extension host. */
 async function openInNewWindow(workbench: Workbench, panel: Panel, name: string): Promise<Opening> {
   await workbench.command('View: Close All Editors');
@@ -115,20 +99,12 @@ async function openInNewWindow(workbench: Workbench, panel: Panel, name: string)
 }
 
 async function open(workbench: Workbench, { title, command, args, text }: Panel, name: string): Promise<Opening> {
-  const { page } = workbench;
-  const input = (placeholder: string) => page.locator(`.quick-input-widget input[placeholder="${placeholder}"]`);
-  const folder = process.env['DSM_PROFILES'];
-  const profile = folder && path.resolve(folder, `${name}.cpuprofile`);
-  await workbench.command('Stopwatch: Start');
-  await input('Order').fill(JSON.stringify({ command, args, profile }));
-  await setTimeout(SETTLING_MS);
-  await page.keyboard.press('Enter');
-  await setTimeout(SETTLING_MS);
-  const frame = await workbench.webview(title);
-  const { drawn } = await marksOf(frame);
-  if (text) await frame.getByText(text).first().waitFor();
-  await workbench.command('Stopwatch: Stop');
-  const { begin, ...work } = JSON.parse(await input('Reading').inputValue());
-  await page.keyboard.press('Escape');
-  return { firstFrame: drawn - begin, ...work };
+  const { begin, end, ...work } = await timeCommand(workbench, { command, args, name }, async () => {
+    await setTimeout(SETTLING_MS);
+    const frame = await workbench.webview(title);
+    const { drawn } = await marksOf(frame);
+    if (text) await frame.getByText(text).first().waitFor();
+    return drawn;
+  });
+  return { firstFrame: end - begin, ...work };
 }

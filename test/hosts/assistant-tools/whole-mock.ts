@@ -15,7 +15,7 @@ export const CAREFUL = holding(
   `  update seat set holder = :user where id = 1 and holder is null
   if rows = 0 return 409`,
 );
-const UNGUARDED = {
+export const UNGUARDED = {
   boxes,
   roles: { orders: 'db' },
   arrows: quoted('the service queries it', [{ from: 'api', to: 'db' }]),

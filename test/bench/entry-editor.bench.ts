@@ -1,0 +1,104 @@
+/**
+ * The wait for the main actions in one VS Code window, from a command until its result is on the screen. Each line is
+ * the first use of its action, so it includes loading the code. `--only Design,Home` chooses actions.
+ */
+import { writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+import type { Frame, Page } from 'playwright-core';
+import { chromiumProblem } from '../../scripts/lib/chromium.ts';
+import { root } from '../../scripts/lib/project.ts';
+import { closeEditors, openFile } from '../host/ui/learner.ts';
+import { both, INPUTS } from './lib/inputs.ts';
+import { marksOf, UNDISTURBED_MS } from './lib/marks.ts';
+import { tableOf } from './lib/waits.ts';
+import { openTimedWindow, timeCommand } from './lib/window.ts';
+
+const topic = (topicId, more = {}) => ({ packId: 'core', topicId, ...more });
+
+/** Without `text`, the wait ends with a panel's first frame. */
+const open = (command, ...args) => ({ command, args });
+
+const VERDICT = /the design (meets|misses)|it's (undecided|too close)/;
+
+const ACTIONS = {
+  'Home, with activation': { 'a newcomer': open('openHome') },
+  'Search the Course': { 'the first search': { ...open('search'), type: 'hinted handoff', text: /Quorums/ } },
+  'Open Lesson': {
+    '1,200 words': open('openLesson', topic('kinesis-inside')),
+    '4,600 words': open('openLesson', topic('example-interviews')),
+  },
+  'a simulator': {
+    CAP: open('openSimulation', { freePlay: 'cap' }),
+    DynamoDB: open('openSimulation', { freePlay: 'dynamodb' }),
+  },
+  Practice: { 'the course': open('practice') },
+  'Interview Questions': { 'the list': open('interviewQuestions') },
+  'Mock Interview': {
+    'the list': open('mockInterview'),
+    'a question': open('mockInterview', topic('design-scenarios', { questionId: 'news-feed' })),
+  },
+  'Design Drills': {
+    'the list': open('designDrills'),
+    'a drill': open('designDrills', topic('design-scenarios', { questionId: 'ticket-booking', drillId: 'same-seat' })),
+  },
+  'Design Solutions': { 'a solution': open('designSolutions', { name: 'core/design-scenarios/news-feed' }) },
+  'Coding Exercises': { 'the list': open('codingExercises') },
+  'Run This Design': both('mmd', (file) => ({ ...open('runDesign'), file, text: VERDICT })),
+  'What breaks first?': both('mmd', (file) => ({
+    ...open('runDesign'),
+    file,
+    text: VERDICT,
+    press: 'What breaks first?',
+  })),
+  'Run Scenario': both('dsim', (file) => ({ ...open('runScenario'), file, text: /passes\swith/, isInWindow: true })),
+};
+
+export default async function* bench(leaveOut, only) {
+  const problem = chromiumProblem();
+  if (problem !== undefined) return leaveOut('the actions in the editor', problem);
+  const workbench = await openTimedWindow(root);
+  try {
+    // The browser's first webview also installs VS Code's service worker, which happens once for each user.
+    await timeCommand(workbench, { command: 'bareWebview.open', args: ['Bare'], name: 'bare' }, () =>
+      firstFrame(workbench),
+    );
+    yield* tableOf('action', ACTIONS, (action) => measure(workbench, action), only);
+  } finally {
+    await workbench.close();
+  }
+}
+
+async function measure(workbench, { command, args, file, text, type, press, isInWindow }) {
+  const { page } = workbench;
+  await closeEditors(workbench);
+  if (file) {
+    await writeFile(path.join(workbench.workspace, file), INPUTS[file]);
+    await openFile(workbench, file);
+  }
+  const order = { command: `distributedSystemsMastery.${command}`, args, name: `${command} ${file ?? args.length}` };
+  const { begin, end } = await timeCommand(workbench, order, async () => {
+    if (type) await page.locator('.quick-input-widget input[placeholder*="earch"]').fill(type);
+    return text ? appearance(type || isInWindow ? page : await workbench.webview(/./), text) : firstFrame(workbench);
+  });
+  return { elapsed: (press ? await timeButton(await workbench.webview(/./), press) : end - begin) / 1000 };
+}
+
+async function firstFrame(workbench): Promise<number> {
+  await setTimeout(UNDISTURBED_MS);
+  return (await marksOf(await workbench.webview(/./))).drawn;
+}
+
+async function timeButton(frame: Frame, name: string): Promise<number> {
+  const begin = Date.now();
+  await frame.getByRole('button', { name }).click();
+  return (await appearance(frame, /The results are below/)) - begin;
+}
+
+/** When a text appears, on the system's clock. */
+async function appearance(where: Page | Frame, text: RegExp): Promise<number> {
+  const time = await where.waitForFunction((pattern) => pattern.test(document.body.innerText) && Date.now(), text, {
+    polling: 50,
+  });
+  return time.jsonValue();
+}
