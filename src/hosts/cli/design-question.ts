@@ -31,13 +31,16 @@ export async function findDesignQuestion(
   const files = (await glob(['topics/*/questions.yaml', 'topics/*/designs/*/question.yaml'], { cwd: pack })).sort();
   if (files.length === 0)
     throw new UsageError(`${pack} has no topics with questions. Name the folder that has pack.json.`);
-  const all = (await Promise.all(files.map((file) => readDesignQuestions(pack, file)))).flat();
-  const fitting = all.filter(({ topic, id }) => name === id || name === `${topic}/${id}`);
+  const readThoseWith = async (word: string): Promise<readonly Found[]> =>
+    (await Promise.all(files.map((file) => readDesignQuestions(pack, file, word)))).flat();
+  const candidates = await readThoseWith(path.posix.basename(name));
+  const fitting = candidates.filter(({ topic, id }) => name === id || name === `${topic}/${id}`);
   if (fitting.length === 1) return { ...fitting[0]!, challenges: await readChallenges(fitting[0]!, pack) };
   if (fitting.length > 1)
     throw new UsageError(
       `Several topics have "${name}". Name one: ${fitting.map(({ topic, id }) => `${topic}/${id}`).join(', ')}.`,
     );
+  const all = await readThoseWith('');
   if (all.length === 0) throw new UsageError(`${pack} has no design question with "conditions".`);
   throw new UsageError(`There is no design question "${name}". There are: ${all.map(({ id }) => id).join(', ')}.`);
 }
@@ -58,10 +61,11 @@ function mistakeIn(pack: string, file: string): UsageError {
   return new UsageError(`${path.join(pack, file)} has a mistake. "dsim check-pack ${pack}" says where.`);
 }
 
-async function readDesignQuestions(pack: string, file: string): Promise<readonly Found[]> {
+/** @param word what the file has to mention, or it isn't parsed */
+async function readDesignQuestions(pack: string, file: string, word: string): Promise<readonly Found[]> {
   const text = decode(await readFile(path.join(pack, file)), path.join(pack, file));
   // Parsing every topic would take longer than judging.
-  if (!text.includes('conditions')) return [];
+  if (!text.includes('conditions') || !text.includes(word)) return [];
   try {
     const [, topic = '', name] = file.split('/');
     const data: unknown = parse(text);
