@@ -62,12 +62,14 @@ export async function main({
       stderr.write(stderr.isTTY ? `\r\u001b[K${line}` : `${line}\n`);
       isShown = stderr.isTTY;
     },
-    // A pool brings every simulation with it, which most commands don't need.
     pool: async (scenes, size) => {
+      const options = { script: scripts.scenarios, scenes, size };
+      // The code that runs programs brings every simulation with it, which designs, flows and histories don't need.
+      if (scenes.length === 0) return (await import('../../simulation/workers/worker-pool.ts')).createPool(options);
       const { createPoolFor } = await import('../../programs/own-code/worker-pool.ts');
       const own = await import('../../programs/own-code/programs.ts');
       const programs = (): Programs => (started ??= new own.Programs({ script: scripts.programs }));
-      return createPoolFor({ script: scripts.scenarios, scenes, size }, programs);
+      return createPoolFor(options, programs);
     },
     onInterrupt: (listener) => {
       process.once('SIGINT', listener).once('SIGTERM', listener);

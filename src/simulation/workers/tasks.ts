@@ -4,7 +4,7 @@ import type { IntendedEffect } from '../../shared/contract/flow/flow.ts';
 import type { Playback } from '../../shared/contract/design/live.ts';
 import type { Ruling } from '../../shared/contract/simulation/playground.ts';
 import type { SceneView } from '../../shared/contract/simulation/simulation.ts';
-import type { SerializedError } from '../../shared/util/user-error.ts';
+import { serializeError, type SerializedError } from '../../shared/util/user-error.ts';
 import type { Breaks, Comparison, Progress, Replay } from '../../design/report/answers.ts';
 import type { FaultInjection, PlaybackStory } from '../../design/report/live/playback.ts';
 import type { Design } from '../../design/run/design.ts';
@@ -31,6 +31,10 @@ export type Task =
   | { readonly kind: 'account'; readonly scene: number; readonly seed: number }
   | { readonly kind: 'play'; readonly scene: number; readonly seed: number }
   | { readonly kind: 'ruling'; readonly scene: number; readonly choices: readonly number[] }
+  | Analysis;
+
+/** A task that brings its own input, whereas the others name one of the thread's scenes. */
+export type Analysis =
   | { readonly kind: 'history'; readonly text: string; readonly options: JudgeOptions }
   | { readonly kind: 'flow'; readonly text: string; readonly effect: IntendedEffect | undefined }
   | { readonly kind: 'breaks'; readonly design: Design }
@@ -81,3 +85,16 @@ export type Reply =
 export type ThreadMessage = Reply | { readonly kind: 'progress'; readonly progress: Progress };
 
 export type OnProgress = (progress: Progress) => void;
+
+export function isAnalysis(task: Task): task is Analysis {
+  return !('scene' in task || task.kind === 'batch' || task.kind === 'counterexample');
+}
+
+/** The reply of a task, or its failure if it throws. */
+export function orFailure(work: () => Reply): Reply {
+  try {
+    return work();
+  } catch (error) {
+    return { kind: 'failed', error: serializeError(error) };
+  }
+}

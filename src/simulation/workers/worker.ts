@@ -1,10 +1,26 @@
 /** Runs scenarios and designs and judges histories on a separate thread, task by task. */
 import { hearParent, tellParent, threadInput } from '../../shared/os/thread.ts';
-import { perform } from './perform.ts';
-import type { Task, ThreadData, ThreadMessage } from './tasks.ts';
+import {
+  isAnalysis,
+  orFailure,
+  type OnProgress,
+  type Reply,
+  type Task,
+  type ThreadData,
+  type ThreadMessage,
+} from './tasks.ts';
 
 const { scenes } = threadInput() as ThreadData;
 
 const send: (message: ThreadMessage) => void = tellParent;
 
-hearParent((task) => send(perform(task as Task, scenes, (progress) => send({ kind: 'progress', progress }))));
+const onProgress: OnProgress = (progress) => send({ kind: 'progress', progress });
+
+/** Loads only the code that the task needs, because the catalog takes longer to load than many analyses to run. */
+async function replyTo(task: Task): Promise<Reply> {
+  if (!isAnalysis(task)) return (await import('./perform.ts')).perform(task, scenes);
+  const { analyze } = await import('./analyze.ts');
+  return orFailure(() => analyze(task, onProgress));
+}
+
+hearParent((task) => void replyTo(task as Task).then(send));
