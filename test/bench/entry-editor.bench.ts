@@ -19,7 +19,11 @@ const topic = (topicId, more = {}) => ({ packId: 'core', topicId, ...more });
 /** Without `text`, the wait ends with a panel's first frame. */
 const open = (command, ...args) => ({ command, args });
 
-const VERDICT = /the design (meets|misses)|it's (undecided|too close)/;
+const runDesign = (file) => ({
+  ...open('runDesign'),
+  file,
+  text: /the design (meets|misses)|it's (undecided|too close)/,
+});
 
 const ACTIONS = {
   'Home, with activation': { 'a newcomer': open('openHome') },
@@ -44,13 +48,9 @@ const ACTIONS = {
   },
   'Design Solutions': { 'a solution': open('designSolutions', { name: 'core/design-scenarios/news-feed' }) },
   'Coding Exercises': { 'the list': open('codingExercises') },
-  'Run This Design': both('mmd', (file) => ({ ...open('runDesign'), file, text: VERDICT })),
-  'What breaks first?': both('mmd', (file) => ({
-    ...open('runDesign'),
-    file,
-    text: VERDICT,
-    press: 'What breaks first?',
-  })),
+  'Run This Design': both('mmd', runDesign),
+  'its verdict after an edit': both('mmd', (file) => ({ ...runDesign(file), next: changeLoad })),
+  'What breaks first?': both('mmd', (file) => ({ ...runDesign(file), next: findBreaks })),
   'Run Scenario': both('dsim', (file) => ({ ...open('runScenario'), file, text: /passes\swith/, isInWindow: true })),
 };
 
@@ -69,7 +69,7 @@ export default async function* bench(leaveOut, only) {
   }
 }
 
-async function measure(workbench, { command, args, file, text, type, press, isInWindow }) {
+async function measure(workbench, { command, args, file, text, type, next, isInWindow }) {
   const { page } = workbench;
   await closeEditors(workbench);
   if (file) {
@@ -81,7 +81,10 @@ async function measure(workbench, { command, args, file, text, type, press, isIn
     if (type) await page.locator('.quick-input-widget input[placeholder*="earch"]').fill(type);
     return text ? appearance(type || isInWindow ? page : await workbench.webview(/./), text) : firstFrame(workbench);
   });
-  return { elapsed: (press ? await timeButton(await workbench.webview(/./), press) : end - begin) / 1000 };
+  if (!next) return { elapsed: (end - begin) / 1000 };
+  const frame = await workbench.webview(/./);
+  const later = Date.now();
+  return { elapsed: ((await next(frame, workbench, file)) - later) / 1000 };
 }
 
 async function firstFrame(workbench): Promise<number> {
@@ -89,10 +92,15 @@ async function firstFrame(workbench): Promise<number> {
   return (await marksOf(await workbench.webview(/./))).drawn;
 }
 
-async function timeButton(frame: Frame, name: string): Promise<number> {
-  const begin = Date.now();
-  await frame.getByRole('button', { name }).click();
-  return (await appearance(frame, /The results are below/)) - begin;
+/** Changes the file on disk, so the wait includes the time that VS Code takes to notice. */
+async function changeLoad(frame: Frame, { workspace }, file: string): Promise<number> {
+  await writeFile(path.join(workspace, file), INPUTS[file].replace(/\d000 requests/, '1000 requests'));
+  return appearance(frame, /At \d*1,000 req\/s, (the design|it's)/);
+}
+
+async function findBreaks(frame: Frame): Promise<number> {
+  await frame.getByRole('button', { name: 'What breaks first?' }).click();
+  return appearance(frame, /The results are below/);
 }
 
 /** When a text appears, on the system's clock. */

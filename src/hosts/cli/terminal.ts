@@ -2,6 +2,7 @@
 import { availableParallelism } from 'node:os';
 import type { Programs } from '../../programs/own-code/programs.ts';
 import { acceptInterrupts } from '../../shared/os/interrupt.ts';
+import type { WarmThreads } from '../threads/warm-threads.ts';
 import { writeWithBackup } from './backups.ts';
 import { dsim } from './dsim.ts';
 import { expandGlob } from './expand-glob.ts';
@@ -34,6 +35,7 @@ export async function main({
     stderr.write(`${text}\n`);
   };
   let started: Programs | undefined;
+  let warm: WarmThreads | undefined;
   process.exitCode = await dsim(process.argv.slice(2), {
     scripts,
     self: [process.execPath, process.argv[1]!],
@@ -63,13 +65,15 @@ export async function main({
       isShown = stderr.isTTY;
     },
     pool: async (scenes, size) => {
-      const options = { script: scripts.scenarios, scenes, size };
       // The code that runs programs brings every simulation with it, which designs, flows and histories don't need.
-      if (scenes.length === 0) return (await import('../../simulation/workers/worker-pool.ts')).createPool(options);
+      if (scenes.length === 0) {
+        const { warmThreadsOf } = await import('../threads/warm-threads.ts');
+        return (warm ??= warmThreadsOf(scripts.scenarios)).createPool(size);
+      }
       const { createPoolFor } = await import('../../programs/own-code/worker-pool.ts');
       const own = await import('../../programs/own-code/programs.ts');
       const programs = (): Programs => (started ??= new own.Programs({ script: scripts.programs }));
-      return createPoolFor(options, programs);
+      return createPoolFor({ script: scripts.scenarios, scenes, size }, programs);
     },
     onInterrupt: (listener) => {
       process.once('SIGINT', listener).once('SIGTERM', listener);

@@ -220,7 +220,7 @@ class Pool implements WorkerPool {
   }
 }
 
-class PoolThread implements PoolWorker {
+export class PoolThread implements PoolWorker {
   private readonly thread: Thread;
   private readonly seconds: number;
 

@@ -17,6 +17,7 @@ import type { ProgramWords as ExerciseWords } from '../../../simulation/catalog/
 import type { SavedSession } from '../../../simulation/catalog/saved.ts';
 import type { Session } from '../../../simulation/sessions/session.ts';
 import type { StoredRun } from '../../../simulation/sessions/stored-run.ts';
+import type { WarmThreads } from '../../threads/warm-threads.ts';
 import { requirePrograms } from '../computer.ts';
 import type { Kept } from '../storage/kept.ts';
 import type { CourseService } from '../course/course-service.ts';
@@ -45,6 +46,7 @@ const MAX_RECORDED = 8;
 export class RunService implements Disposable {
   private readonly services: RunServiceParts;
   private programs: Promise<Programs> | undefined;
+  private warm: WarmThreads | undefined;
 
   constructor(services: RunServiceParts) {
     this.services = services;
@@ -60,6 +62,10 @@ export class RunService implements Disposable {
    * @throws UserError with a message for users if a program can't run here; CancellationError if the user says no to it
    */
   async create(scenes: readonly Scene[], size: number, secondsPerTask?: number): Promise<WorkerPool> {
+    if (scenes.length === 0 && secondsPerTask === undefined) {
+      const { warmThreadsOf } = await import('../../threads/warm-threads.ts');
+      return (this.warm ??= warmThreadsOf(this.services.workerScript)).createPool(size);
+    }
     const options = {
       script: this.services.workerScript,
       scenes,
