@@ -26,7 +26,7 @@ export async function restore(entry: string, folder: string): Promise<boolean> {
   } catch {
     // There is no such entry, or it can't be read.
   }
-  await remove(folder);
+  await discard(folder);
   return false;
 }
 
@@ -43,9 +43,13 @@ export async function save(folder: string, entry: string): Promise<void> {
   } catch {
     // The cache can't be written, or another process was faster.
   }
-  if (scratch !== undefined) await remove(scratch);
+  if (scratch !== undefined) await discard(scratch);
 }
 
-function remove(folder: string): Promise<void> {
-  return rm(folder, { recursive: true, force: true }).catch(() => undefined);
+/** Deletes an entry or another folder. @returns whether that has worked */
+export function discard(folder: string): Promise<boolean> {
+  return rm(folder, { recursive: true, force: true }).then(
+    () => true,
+    () => false,
+  );
 }

@@ -6,7 +6,7 @@ import { realPath } from '../../../shared/os/real-path.ts';
 import { runToEnd, type Ending } from '../../../shared/os/run-to-end.ts';
 import type { Job, ProgramCommand } from '../messages.ts';
 import type { SourceFile } from '../verdict.ts';
-import { entryFor, restore, save } from './build-cache.ts';
+import { discard, entryFor, restore, save } from './build-cache.ts';
 import { BUILD_MS, explainBuildFailure, unableToWrite, type BuildFailure } from './build-failure.ts';
 import { fillCommand, sharedFolderOf, withSourceList, type ProgramStart, type Tools } from './command.ts';
 import { isUnchanged, takeSnapshot, type FolderSnapshot } from './folder-snapshot.ts';
@@ -29,7 +29,7 @@ export interface FolderOptions {
   readonly parent: string;
   /** Where shared builds outlast this process. */
   readonly cache: string | undefined;
-  /** Whether to leave aside all builds from outside this folder: those in `cache`, and those of the toolchain. */
+  /** Whether to leave aside the toolchain's own cache, whose files no checksum of ours protects. */
   readonly isFresh: boolean;
   /** Ends the compilers that are running. */
   readonly signal: AbortSignal;
@@ -42,6 +42,8 @@ export class BuildFolder {
   private readonly snapshots = new Map<string, FolderSnapshot>();
   /** The resident compiler of the installation that was used last. */
   private resident: { readonly key: string; readonly compiler: ResidentCompiler } | undefined;
+  /** The entry of the cache from which the shared build was copied. */
+  private restored: string | undefined;
   private root: Promise<string> | undefined;
   /** How many programs are here, including those that are being built. */
   private programs = 0;
@@ -70,6 +72,11 @@ export class BuildFolder {
   async isIntact(program?: ProgramCommand): Promise<boolean> {
     const folders = [...this.prepared.keys(), ...(program ? [program.folder] : [])];
     return isUnchanged(folders.flatMap((folder) => this.snapshots.get(folder) ?? []));
+  }
+
+  /** Deletes the shared build from the cache, if it came from there. @returns whether the next folder will build it anew */
+  async discardCached(): Promise<boolean> {
+    return this.restored !== undefined && discard(this.restored);
   }
 
   /** Deletes a program. @param folder its path or its name */
@@ -172,12 +179,15 @@ export class BuildFolder {
   }
 
   private async restoreOrBuild(tools: Tools, prepare: readonly string[], shared: string): Promise<Ending> {
-    const { cache, isFresh } = this.options;
+    const { cache } = this.options;
     const build = (): Promise<Ending> => this.buildShared(tools, prepare, shared);
-    if (cache === undefined || isFresh) return build();
+    if (cache === undefined) return build();
     const { language, installation, driver } = tools;
     const entry = await entryFor(path.join(cache, language.id), driver, [prepare, installation.version]);
-    if (await restore(entry, shared)) return { failure: undefined, isTimedOut: false, stdout: '', stderr: '' };
+    if (await restore(entry, shared)) {
+      this.restored = entry;
+      return { failure: undefined, isTimedOut: false, stdout: '', stderr: '' };
+    }
     const ending = await build();
     if (ending.failure === undefined) await save(shared, entry);
     return ending;

@@ -1,6 +1,6 @@
 /**
  * Builds solutions in other languages, keeps the latest ones, and says how to start them. It blames the code for a
- * failure only if an empty program works and the code then fails again, both in a fresh folder without cached builds.
+ * failure only if an empty program works and the code then fails again, both in a fresh folder.
  */
 import { createHash } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
@@ -208,7 +208,8 @@ export class ProgramBuilder {
     const fault = language.empty === undefined ? undefined : await this.tryEmpty(folder, tools, isStarted);
     if (fault) {
       await this.retire('fresh', tools, folder);
-      return fault;
+      // A checksum doesn't show that a cached build was faulty from the start.
+      return (await folder.discardCached()) ? this.tryAgain(failed, isStarted) : fault;
     }
     const built = await this.buildIn(folder, { ...failed, tools });
     const { usual, fresh } = this.folders;

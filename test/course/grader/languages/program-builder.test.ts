@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { mock } from 'node:test';
@@ -293,6 +293,18 @@ describe('the builder of programs', () => {
       assert.deepEqual(later, [fresh, fresh, fresh]);
       assert.equal(existsSync(first.root), false);
     });
+
+    for (const [title, answers, outcome, rewriters] of [
+      ['takes the rewriter for the second try from the cache', [ERROR, [''], ERROR], 'solution.go:2:1 bad', 1],
+      ['builds the rewriter anew if the cached one fails the empty program', [ERROR, ERROR], 'built', 2],
+    ] as const)
+      it(title, async () => {
+        const cache = mkdtempSync(path.join(tmpdir(), 'builds-'));
+        builder = new ProgramBuilder(LANGUAGES, { cache });
+        answer(...answers);
+        assert.equal(await complaint(go).finally(() => rmSync(cache, { recursive: true })), outcome);
+        assert.equal(machine.started.filter((command) => command.endsWith('dsim/rewrite')).length, rewriters);
+      });
 
     it('blames the code if it fails again, and remembers that', async () => {
       const builds = answer(['', 'file in use', 1], [''], ERROR);
