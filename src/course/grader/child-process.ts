@@ -22,6 +22,8 @@ export interface LabChildOptions {
   readonly inspect: boolean;
   /** Whether the child gets a log of its calls. */
   readonly logsCalls?: boolean;
+  /** Whether the script, which has to be CommonJS, runs before Node freezes the intrinsics (`child/freeze-early.ts`). */
+  readonly preloads?: boolean;
 }
 
 /** How a child ended. */
@@ -74,7 +76,8 @@ export class LabChild<Order = Job, Message = ChildMessage> {
     // Node resolves links before it checks whether it may read a file.
     const script = realpathSync(options.script);
     this.callLog = options.logsCalls ? CallLog.open() : undefined;
-    this.group = new ProcessGroup(options.execPath, [...buildNodeFlags(options), script], {
+    const preload = options.preloads ? ['--require', script] : [];
+    this.group = new ProcessGroup(options.execPath, [...buildNodeFlags(options), ...preload, script], {
       cwd: dirname(script),
       // The child inherits nothing from the user's environment, and its dates are in UTC on every machine.
       env: { ELECTRON_RUN_AS_NODE: '1', TZ: 'UTC' },
@@ -273,8 +276,8 @@ function buildNodeFlags({ readable, memory, startsPrograms, inspect }: LabChildO
   return [
     ...(isRestricted ? [permission, ...readable.map((folder) => `--allow-fs-read=${realpathSync(folder)}`)] : []),
     ...(isRestricted && startsPrograms ? ['--allow-child-process', '--allow-worker'] : []),
-    // If an object of the main realm ever leaks into learner code, it can't be used to run code here. Freezing makes the
-    // tests slower by half, and nothing can leak into a program that has a process of its own.
+    // If an object of the main realm ever leaks into learner code, it can't be used to run code here. Freezing slows
+    // down regular expressions, and nothing can leak into a program that has a process of its own.
     ...(startsPrograms ? [] : ['--frozen-intrinsics']),
     '--disallow-code-generation-from-strings',
     '--no-warnings',

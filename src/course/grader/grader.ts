@@ -396,7 +396,8 @@ class ProcessGrader implements Grader {
   private spawn(kind: ChildKind, inspect: boolean): LabChild {
     const { childScript, execPath = process.execPath, readable = [dirname(childScript)] } = this.options;
     const logsCalls = this.options.watchesCalls === true;
-    const child = new LabChild({ script: childScript, execPath, readable, ...kind, inspect, logsCalls });
+    const preloads = !kind.startsPrograms && !inspect;
+    const child = new LabChild({ script: childScript, execPath, readable, ...kind, inspect, logsCalls, preloads });
     this.children.add(child);
     void child.ended.then(() => {
       this.children.delete(child);

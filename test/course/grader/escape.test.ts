@@ -177,7 +177,7 @@ describe('learner code that tries to escape', () => {
     const fromSystem = JSON.stringify(SYSTEM_VARIABLES[process.platform]?.split(' ') ?? []);
     // A test runs in the child's main realm. Whatever it can't do there, escaped code can't do either.
     const test = `'it': (t) => {
-      const tries = { fs: () => process.getBuiltinModule('fs').readFileSync('/etc/passwd'), write: () => process.getBuiltinModule('fs').writeFileSync('/tmp/dsm-escape', ''), spawn: () => process.getBuiltinModule('child_process').execSync('true'), worker: () => new (process.getBuiltinModule('worker_threads').Worker)('1', { eval: true }), code: () => (() => 1).constructor('return 1')(), patch: () => { Array.prototype.push = () => 0; } };
+      const tries = { fs: () => process.getBuiltinModule('fs').readFileSync('/etc/passwd'), write: () => process.getBuiltinModule('fs').writeFileSync('/tmp/dsm-escape', ''), spawn: () => process.getBuiltinModule('child_process').execSync('true'), worker: () => new (process.getBuiltinModule('worker_threads').Worker)('1', { eval: true }), code: () => (() => 1).constructor('return 1')(), patch: () => { Array.prototype.push = () => 0; }, pollute: () => { Object.prototype.state = 'passed'; } };
       const got = Object.entries(tries).filter(([, attempt]) => { try { attempt(); return true; } catch { return false; } }).map(([name]) => name);
       t.expect.equal([got, Object.keys(process.env).filter((name) => !['TZ', 'ELECTRON_RUN_AS_NODE', 'NODE_CHANNEL_FD', 'NODE_CHANNEL_SERIALIZATION_MODE', ...${fromSystem}].includes(name))], [[], []], 'nothing');
     }`;

@@ -3,12 +3,14 @@ import { isMainThread } from 'node:worker_threads';
 import { runJob } from '../job/run.ts';
 import type { ChildMessage, Job } from '../messages.ts';
 import type { GradeEvent } from '../verdict.ts';
+import { freezeEarly } from './freeze-early.ts';
 import { probe } from './probes.ts';
 import { openSandbox, type ChildSandbox } from './sandbox.ts';
 import { runWithShortcuts, type RunAttempt } from './shortcuts.ts';
 import { createBreakpointHook } from './stop.ts';
 import { serveThread } from './thread-exchange.ts';
 
+freezeEarly();
 if (isMainThread) serveJobs();
 else serveThread();
 
