@@ -25,7 +25,7 @@ export interface OpenProgram {
   /** Checks that the program behaves the same in every run. Only nondeterministic runtimes need this. */
   readonly repeated?: Repeated;
   /** The protocol's shortcuts, unless the program is being debugged. */
-  readonly shortcuts?: Pick<ProcessProgram, 'startWithShortcuts' | 'hasDiverged'>;
+  readonly shortcuts?: Pick<ProcessProgram, 'startWithShortcuts' | 'catchUp' | 'hasDiverged'>;
   /** Makes a call in which that process is to stop its debugger. */
   readonly stopIn?: Sandbox['stopIn'];
   close(): void;

@@ -13,7 +13,7 @@ import { withDeadline } from './deadline.ts';
 import { openProgram } from './open-program.ts';
 import { checkRepeats } from './repeat-check.ts';
 
-/** The share of the child's memory that cached replies may take. */
+/** The share of the child's memory that each of the two reply caches may take. */
 const CACHE_SHARE = 1 / 16;
 
 export interface ChildSandbox extends Sandbox {
@@ -66,8 +66,15 @@ export function openSandbox(
     hasDiverged: () => shortcuts?.hasDiverged() ?? false,
     evaluate: (module, name): unknown => compileModule(module, name).runInThisContext(),
     inTime(work) {
+      const confirmed = (): void => {
+        try {
+          work();
+        } finally {
+          shortcuts?.catchUp();
+        }
+      };
       try {
-        withDeadline(work, end === null ? null : isOver ? 0 : (end - performance.now()) / 1_000);
+        withDeadline(confirmed, end === null ? null : isOver ? 0 : (end - performance.now()) / 1_000);
       } catch (error) {
         isOver ||= error instanceof TimeUp;
         throw error;

@@ -11,9 +11,12 @@ const SEPARATOR = '\t';
 /** A life with a longer history than this, in characters, is unlikely to be repeated, and would flush the cache. */
 const LONGEST_HISTORY = 50_000;
 
+/** A batch ends at about this many characters, because the time for a single line is limited. */
+const LONGEST_BATCH = 200_000;
+
 /** What all lives in one process share. */
 export class Connection {
-  readonly exchange: Exchange;
+  private readonly exchange: Exchange;
   /** Whether the program has said that it knows the protocol's shortcuts. */
   hasShortcuts = false;
   /** Whether the program has said that it knows the event `stacks`. */
@@ -23,9 +26,90 @@ export class Connection {
   lastLife = 0;
   /** Ended lives that the program hasn't been told about. */
   readonly ended: number[] = [];
+  /** Messages that a cache has answered, which go out in front of the next line, and the replies that they have to get. */
+  private deferred = '';
+  private expected = '';
 
   constructor(exchange: Exchange) {
     this.exchange = exchange;
+  }
+
+  /** The length of the deferred messages and their replies, in characters. */
+  get backlog(): number {
+    return this.deferred.length + this.expected.length;
+  }
+
+  /** Takes a line whose reply the tests have already got. */
+  defer(line: string, reply: string): void {
+    this.deferred += line + SEPARATOR;
+    this.expected += reply + SEPARATOR;
+  }
+
+  /** Sends a line, after the deferred ones. @returns its reply @throws ProgramEnded */
+  send(line: string): string {
+    return this.deferred === '' && !this.hasDiverged ? this.exchange(line) : this.sendBatch(this.deferred + line);
+  }
+
+  /** Sends the deferred lines. @throws ProgramEnded */
+  catchUp(): void {
+    if (this.deferred !== '') this.sendBatch(this.deferred.slice(0, -1));
+  }
+
+  /** @returns the replies that follow the expected ones */
+  private sendBatch(batch: string): string {
+    const { expected } = this;
+    this.deferred = this.expected = '';
+    if (this.hasDiverged) throw diverged();
+    // A program that replies differently takes the rest of the batch for something else, and may crash.
+    this.hasDiverged = true;
+    const replies = this.exchange(batch);
+    // No separator follows a batch's last reply.
+    if (replies.slice(0, expected.length).padEnd(expected.length, SEPARATOR) !== expected) throw diverged();
+    this.hasDiverged = false;
+    return replies.slice(expected.length);
+  }
+}
+
+/**
+ * The messages of all nodes in a simulation, in one history, because nodes share things such as Python's `random`. Many
+ * runs begin like an earlier one. The cache only predicts their replies: the program still gets every message, in the same
+ * order, but in batches, and has to give the predicted replies.
+ */
+export class NetworkHistory {
+  private readonly connection: Connection;
+  private readonly cache: ReplyCache;
+  /** The position of each running life among those that have begun in this simulation. */
+  private readonly lives = new Map<Conversation, number>();
+  private begun = 0;
+  private latest: Turn | undefined;
+
+  constructor(connection: Connection, cache: ReplyCache) {
+    this.connection = connection;
+    this.cache = cache;
+  }
+
+  /** @param line the message as the program gets it @returns the reply @throws ProgramEnded */
+  tell(life: Conversation, message: string, line: string): string {
+    const { connection, cache, lives } = this;
+    if (lives.size === 0) [this.latest, this.begun] = [cache.root, 0];
+    if (!lives.has(life)) lives.set(life, this.begun++);
+    const { latest } = this;
+    if (!latest) return connection.send(line);
+    const key = `${lives.get(life)}${message}`;
+    const known = cache.isTrusted && connection.backlog < LONGEST_BATCH ? cache.find(latest, key) : undefined;
+    // After a hang, a driver's unsent output is shown as that of the last event, so earlier output mustn't share its batch.
+    if (known && !known.reply.includes('"print"')) {
+      connection.defer(line, known.reply);
+      this.latest = known;
+      return known.reply;
+    }
+    const reply = connection.send(line);
+    this.latest = cache.record(latest, key, reply);
+    return reply;
+  }
+
+  end(life: Conversation): void {
+    this.lives.delete(life);
   }
 }
 
@@ -38,6 +122,7 @@ export class Connection {
 export class Conversation {
   private readonly connection: Connection;
   private readonly cache: ReplyCache | undefined;
+  private readonly network: NetworkHistory | undefined;
   /** The life's number in the process; 0 until the program has heard of it. */
   private life = 0;
   /** The end of the life's history in the cache, as long as it is recorded. */
@@ -45,9 +130,11 @@ export class Conversation {
   private length = 0;
   private readonly unsent: Turn[] = [];
 
-  constructor(connection: Connection, cache?: ReplyCache) {
+  /** @param cache for a life on a machine of its own @param network for the life of a node */
+  constructor(connection: Connection, cache?: ReplyCache, network?: NetworkHistory) {
     this.connection = connection;
     this.cache = cache;
+    this.network = network;
     this.latest = cache?.root;
   }
 
@@ -57,45 +144,25 @@ export class Conversation {
     if (!cache || !latest) return this.send(message);
     const known = this.life === 0 && cache.isTrusted ? cache.find(latest, message) : undefined;
     if (known) this.unsent.push(known);
-    const reply = known?.reply ?? (this.unsent.length > 0 ? this.catchUp(message) : this.send(message));
+    else for (const turn of this.unsent.splice(0)) this.connection.defer(this.address(turn.message), turn.reply);
+    const reply = known?.reply ?? this.send(message);
     this.length += message.length + reply.length;
     this.latest = known ?? (this.length > LONGEST_HISTORY ? undefined : cache.record(latest, message, reply));
     return reply;
   }
 
-  /** Sends events in one batch. Only for a life without a cache, and without callbacks. */
-  tellAll(events: readonly string[]): string[] {
-    return this.exchange(events.map((event) => this.address(event)).join(SEPARATOR)).split(SEPARATOR);
+  /** Sends two events in one batch. Only for a life without a cache, and without callbacks. */
+  tellBoth(first: string, second: string): string[] {
+    return this.send(first + second, this.address(first) + SEPARATOR + this.address(second)).split(SEPARATOR);
   }
 
   end(): void {
+    this.network?.end(this);
     if (this.life > 0) this.connection.ended.push(this.life);
   }
 
-  private send(message: string): string {
-    return this.exchange(this.address(message));
-  }
-
-  private catchUp(message: string): string {
-    const { connection } = this;
-    let [line, expected] = ['', ''];
-    for (const turn of this.unsent.splice(0)) {
-      line += this.address(turn.message) + SEPARATOR;
-      expected += turn.reply + SEPARATOR;
-    }
-    if (connection.hasDiverged) throw diverged();
-    // A program that replies differently takes the rest of the batch for something else, and may crash.
-    connection.hasDiverged = true;
-    const replies = connection.exchange(line + this.address(message));
-    const start = replies.lastIndexOf(SEPARATOR) + 1;
-    if (replies.slice(0, start) !== expected) throw diverged();
-    connection.hasDiverged = false;
-    return replies.slice(start);
-  }
-
-  private exchange(line: string): string {
-    if (this.connection.hasDiverged) throw diverged();
-    return this.connection.exchange(line);
+  private send(message: string, line = this.address(message)): string {
+    return this.network ? this.network.tell(this, message, line) : this.connection.send(line);
   }
 
   /** Adds the fields to an event that differ between lives with the same history. */

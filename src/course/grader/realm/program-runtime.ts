@@ -3,7 +3,7 @@
  * all of the event's effects. docs/reference/grader-protocol.md describes the protocol.
  */
 import type { GuestBridge, HostBridge, WireError, WireOutcome, WireWait } from './bridge.ts';
-import { Connection, Conversation, type Exchange } from './conversation.ts';
+import { Connection, Conversation, NetworkHistory, type Exchange } from './conversation.ts';
 import { createOwnNumbering, createSharedNumbering, type Numbering } from './numbering.ts';
 import { ProgramEnded } from './program-ended.ts';
 import { ReplyCache } from './reply-cache.ts';
@@ -81,11 +81,14 @@ interface RemoteLife {
   /** The object that was called last, if the life is a node of a network. */
   called: number | undefined;
   isNode: boolean;
+  /** The latest reply to `show` that had only a value. Most events change nothing, and then it needn't be read again. */
+  shown?: { readonly reply: string; readonly outcome: WireOutcome };
 }
 
 /** What a run with shortcuts uses. */
 interface Shortcuts {
   readonly cache: ReplyCache | undefined;
+  readonly network: NetworkHistory | undefined;
   readonly prefetch: ShowPrefetch;
 }
 
@@ -93,9 +96,11 @@ export interface ProcessProgram extends Program {
   /**
    * Returns a `start` that takes the protocol's shortcuts, if the program knows them. It is for the many runs of a case,
    * in which nobody looks at the places behind effects.
-   * @param cacheSize of the reply cache in bytes, or 0 for none
+   * @param cacheSize of each reply cache in bytes, or 0 for none
    */
   startWithShortcuts(cacheSize: number): Program['start'];
+  /** Has the program confirm the replies that the tests have got ahead of it. @throws ProgramEnded */
+  catchUp(): void;
   /** Whether the shortcuts have misled the tests. Nothing can run after that. */
   readonly hasDiverged: () => boolean;
 }
@@ -113,9 +118,12 @@ export function processProgram(exchange: Exchange, entry: string, files: Readonl
     isRemote: true,
     start: (host, run) => startProgram(connection, host, run),
     startWithShortcuts(cacheSize) {
-      const shortcuts = { cache: cacheSize > 0 ? new ReplyCache(cacheSize) : undefined, prefetch: new ShowPrefetch() };
+      const cache = cacheSize > 0 ? new ReplyCache(cacheSize) : undefined;
+      const network = cache && new NetworkHistory(connection, new ReplyCache(cacheSize));
+      const shortcuts = { cache, network, prefetch: new ShowPrefetch() };
       return (host, run) => startProgram(connection, host, run, connection.hasShortcuts ? shortcuts : undefined);
     },
+    catchUp: () => connection.catchUp(),
     hasDiverged: () => connection.hasDiverged,
   };
 }
@@ -216,10 +224,10 @@ function startProgram(connection: Connection, host: HostBridge, run?: RunFacts, 
     if (!expectsShow || called === undefined || numbering.hasCallbacks() || trace !== '')
       return follow(life, conversation!.tell(event));
     const id = numbering.next();
-    const [reply = '', shown = ''] = conversation!.tellAll([
+    const [reply = '', shown = ''] = conversation!.tellBoth(
       event,
       `{"do":"show","now":${now},"id":${id},"on":${called}}`,
-    ]);
+    );
     shortcuts?.prefetch.keep({ handle: called, now, id, reply: shown });
     return follow(life, reply);
   };
@@ -228,8 +236,9 @@ function startProgram(connection: Connection, host: HostBridge, run?: RunFacts, 
   const beginning = (life: RemoteLife): string => {
     const node = host.nodeId();
     life.isNode = node >= 0;
-    // Nodes run side by side, and share things such as Python's `random`, so their histories don't decide everything.
-    life.conversation = new Conversation(connection, life.isNode ? undefined : shortcuts?.cache);
+    life.conversation = life.isNode
+      ? new Conversation(connection, undefined, shortcuts?.network)
+      : new Conversation(connection, shortcuts?.cache);
     const network = life.isNode ? `"node":${node},"nodes":${host.nodeCount()},` : '';
     const brief = shortcuts ? ',"brief":true' : '';
     return `,"begin":{"seed":${Math.floor(host.random() * SEEDS)},${network}"store":${host.storeAll()}${brief}}`;
@@ -285,9 +294,13 @@ function startProgram(connection: Connection, host: HostBridge, run?: RunFacts, 
       const life = lifeOf(lifeId);
       const prefetched = shortcuts?.prefetch.take(lifeId, handle, host.now());
       const id = prefetched?.id ?? life.numbering.next();
+      if (prefetched && prefetched.reply === life.shown?.reply) return life.shown.outcome;
       const reply = prefetched ? follow(life, prefetched.reply) : send(life, 'show', `,"id":${id},"on":${handle}`);
-      shortcuts?.prefetch.shown(!reply.did && !reply.error && !reply.waits);
-      return outcomeOf(reply, id);
+      const isPlain = !reply.did && !reply.error && !reply.waits;
+      shortcuts?.prefetch.shown(isPlain);
+      const outcome = outcomeOf(reply, id);
+      if (prefetched && isPlain) life.shown = { reply: prefetched.reply, outcome };
+      return outcome;
     },
     stacks(life) {
       const value = connection.hasStacks ? send(lifeOf(life), 'stacks', '').value : undefined;

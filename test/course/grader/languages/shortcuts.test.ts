@@ -24,7 +24,7 @@ class Sum:
     def is_fresh(self): return calls[0] <= 500
     def calls(self): return calls[0]
     def on_command(self, command): self.total += 1
-    def inspect(self): return self.total
+    def inspect(self): return self.total + calls[0]
 `,
   ],
   [
@@ -45,7 +45,7 @@ class Sum:
   boolean isFresh() { return calls() <= 500; }
   int calls() { return Integer.parseInt(java.util.Objects.toString(java.security.Security.getProperty("calls"), "0")); }
   void onCommand(String command) { total++; }
-  int inspect() { return total; }
+  int inspect() { return total + calls(); }
 }`,
   ],
   [
@@ -69,7 +69,7 @@ func (s *Sum) Fetch(ask func(int) (string, error)) string {
 func (s *Sum) IsFresh() bool { return s.Calls() <= 500 }
 func (s *Sum) Calls() int { return len(log.Prefix()) }
 func (s *Sum) OnCommand(command string) { s.total++ }
-func (s *Sum) Inspect() int { return s.total }
+func (s *Sum) Inspect() int { return s.total + s.Calls() }
 func main() { Run(NewSum) }`,
   ],
 ]);
@@ -118,6 +118,15 @@ const CASES = `
     const faults = Array.from({ length: 300 }, (_, at) => ({ kind: 'command', at: at + 1, node: 0, command: 'add' }));
     t.simulate({ nodes: 1, process: 'Sum', until: 300.5, faults,
       check: (view) => t.expect.equal(view.inspect(0), Math.floor(view.now), 'It shows its latest state.') });
+  },
+  predicted: (t) => {
+    const faults = Array.from({ length: 20 }, (_, at) => ({ kind: 'command', at: at + 1, node: 0, command: 'add' }));
+    // The runs are equal, so the last one gets all of its replies ahead of the program, whose hidden state has changed.
+    for (let run = 1; run <= 40; run++) {
+      if (run === 40) t.learner.create('Sum').call('add', t.callback(() => 1));
+      t.simulate({ nodes: 1, process: 'Sum', until: 20.5, faults,
+        check: (view) => t.expect.equal(view.inspect(0), Math.floor(view.now), 'Run ' + run + ' differs.') });
+    }
   },`;
 
 for (const [language, text] of SOLUTIONS)
@@ -154,6 +163,12 @@ for (const [language, text] of SOLUTIONS)
     it('call an async callback without waiting for its promise', () => expectToPass('promised'));
 
     it('show the state after each event', () => expectToPass('shown'));
+
+    it('pass no case on predicted replies that the program contradicts', async () => {
+      const own = { cases: ['predicted'], language, sources: [file(language.entry, text)] };
+      const verdict = await grader.grade({ ...request('', CASES), ...own });
+      assert.equal(resultOf(verdict, 'predicted').message, 'Run 40 differs.');
+    });
   });
 
 describe('a grade that runs out of time without the reply cache', () => {

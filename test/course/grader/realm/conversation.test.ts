@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Connection, Conversation } from '../../../../src/course/grader/realm/conversation.ts';
+import { Connection, Conversation, NetworkHistory } from '../../../../src/course/grader/realm/conversation.ts';
 import { ProgramEnded } from '../../../../src/course/grader/realm/program-ended.ts';
 import { PROBATION, ReplyCache } from '../../../../src/course/grader/realm/reply-cache.ts';
 
@@ -26,7 +26,7 @@ function echoing(capacity = 1_000_000) {
     lines.length = 0;
     connection.lastLife = connection.ended.length = 0;
   };
-  return { lines, program, connection, live, passProbation };
+  return { lines, program, connection, cache, live, passProbation };
 }
 
 describe('a conversation with a reply cache', () => {
@@ -92,5 +92,73 @@ describe('a conversation with a reply cache', () => {
     passProbation();
     for (let life = 0; life < 2; life++) assert.equal(live('a', 'x'.repeat(30_000), 'b').at(-1), 'b');
     assert.equal(lines.length, 4);
+  });
+});
+
+describe('the history of a network', () => {
+  /** `run` plays a simulation of two nodes, whose events are written as `0a` for the event a at node 0. */
+  function simulating() {
+    const { lines, program, connection, cache } = echoing();
+    const network = new NetworkHistory(connection, cache);
+    const run = (...events: string[]): string[] => {
+      const nodes = [0, 1].map(() => new Conversation(connection, undefined, network));
+      const replies = events.map((event) => nodes[event[0]].tell(`{"do":"${event.slice(1)}","now":0}`));
+      for (const node of nodes) node.end();
+      return replies;
+    };
+    for (let count = 0; count <= PROBATION / 2; count++) run('0a', '1b');
+    lines.length = 0;
+    const batches = () =>
+      lines.map((line) =>
+        line
+          .split('\t')
+          .map((message) => JSON.parse(message).do[0])
+          .join(''),
+      );
+    return { program, connection, run, batches };
+  }
+
+  it('sends a known beginning in one batch with the first new message', () => {
+    const { run, batches } = simulating();
+    assert.deepEqual(run('0a', '1b', '0c', '1d'), ['a', 'b', 'c', 'd']);
+    assert.deepEqual(batches(), ['abc', 'd']);
+  });
+
+  it('predicts nothing once another node has got a message, because nodes may share state', () => {
+    const { run, batches } = simulating();
+    run('0a', '0b', '1b');
+    assert.deepEqual(batches(), ['ab', 'b']);
+  });
+
+  it('also sends the runs that it knows whole', () => {
+    const { connection, run, batches } = simulating();
+    run('0a', '1b');
+    run('0a');
+    assert.deepEqual(batches(), []);
+    connection.catchUp();
+    assert.deepEqual([batches(), connection.hasDiverged], [['aba'], false]);
+  });
+
+  it('notices a difference even in the last reply', () => {
+    const { program, connection, run } = simulating();
+    run('0a', '1b');
+    program.reply = (name) => (name === 'b' ? 'b!' : name);
+    assert.throws(() => connection.catchUp(), ProgramEnded);
+    // A test may catch that error, and go on with replies that are right.
+    run('0a');
+    assert.throws(() => connection.catchUp(), ProgramEnded);
+    assert.equal(connection.hasDiverged, true);
+  });
+
+  it('ends a batch when it is long, or has output', () => {
+    for (const [name, reply] of [
+      ['x', 'x'.repeat(250_000)],
+      ['p', '{"did":[["print",1]]}'],
+    ]) {
+      const { program, run, batches } = simulating();
+      program.reply = (each) => (each === name ? reply : each);
+      for (let count = 0; count < 2; count++) run(`0${name}`, '0a', '0c');
+      assert.deepEqual(batches().slice(3), [name === 'x' ? 'xa' : 'p']);
+    }
   });
 });
