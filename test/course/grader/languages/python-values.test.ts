@@ -36,6 +36,8 @@ const TYPES = {
   'defaultdict[str, list[Key]]': 'defaultdict(list, {text(r): [key(r)]})',
   'Pair[Key, list[Color]]': 'Pair(key(r), [Color.RED])',
   'list[Deposit | Withdrawal]': '[Withdrawal(1), Deposit(2)]',
+  'list[Begin | End]': '[Begin("mark", "begin"), End("mark", "end")]',
+  'list[Pair[int, Key | None]]': '[Pair(1, None), Pair(2, key(r))]',
   'list[Shape]': '[Circle(1), Square(2), Box(1, 2)]',
   Tree: 'Tree([Tree([]), Tree([Tree([])])])',
   Row: '{"the_key": key(r)}',
@@ -55,7 +57,7 @@ from datetime import date, datetime, timedelta, timezone
 from decimal import Decimal
 from enum import Enum, IntEnum
 from fractions import Fraction
-from typing import Generic, NamedTuple, NewType, TypedDict, TypeVar
+from typing import Generic, Literal, NamedTuple, NewType, TypedDict, TypeVar
 from uuid import UUID
 
 A, B = TypeVar("A"), TypeVar("B")
@@ -68,6 +70,10 @@ class Point(NamedTuple): x: int; top_y: int
 class Key: minute: int; ad_name: str
 @dataclass
 class Pair(Generic[A, B]): first: A; second: B
+@dataclass
+class Begin: kind: str; phase: Literal["begin"]
+@dataclass
+class End: kind: str; phase: Literal["end"]
 @dataclass
 class Deposit: cents: int
 @dataclass

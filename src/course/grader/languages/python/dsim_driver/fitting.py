@@ -317,12 +317,20 @@ def _union(parts: list[Any]) -> Fit:
     choices = [(typing.get_origin(part) or part, _fitter(part)) for part in parts]
     classes = [(cls, fit) for cls, fit in choices if has_fields(cls)]
     others = [(cls, fit) for cls, fit in choices if isinstance(cls, type) and not has_fields(cls)]
+    chosen: dict[tuple[str, ...], Fit] = {}
+    """The class that was found for a message's kind and keys, if nothing else in the message had a say."""
 
     def choose(value: Any) -> Any:
         if isinstance(value, dict):
+            shape = (kind, *value) if type(kind := value.get("kind")) is str else None
+            if shape in chosen:
+                return chosen[shape](value)
             for suits in (_is_exactly, _suits):
                 for cls, fit in classes:
+                    shape = shape if literals_of(cls).keys() <= {"kind"} else None
                     if suits(cls, value):
+                        if shape:
+                            chosen[shape] = fit
                         return fit(value)
         fits = [fit for cls, fit in others if type(value) is cls] or [fit for cls, fit in others if _can_become(cls, value)]
         return fits[0](value) if fits else value

@@ -7,17 +7,19 @@ import datetime
 import decimal
 import enum
 import fractions
+import functools
 import json
 import re
 import types
 import uuid
 from typing import Any, Callable
 
+from . import caches
 from .shapes import camel, field_names, has_fields, is_plain_class, kind_of, needs_kind
 
 _SCALARS = frozenset((str, int, float, bool, type(None)))
 _LEAST_INEXACT = 2**53
-_LONG_NUMBER = re.compile(r"\d{16}")
+_DIGITS_AS_ZEROS = bytes.maketrans(b"123456789", b"0" * 9)
 
 WRITTEN_AS_TEXT = (uuid.UUID, datetime.date, datetime.time, fractions.Fraction)
 
@@ -104,6 +106,8 @@ def loads(text: str, read: Callable[[str], Any] = _reader()) -> Any:
 
 def dumps(value: Any) -> str:
     """Writes a value for the disk."""
+    if type(value) is int:
+        return str(value)
     return _write(_data(value, True, ()))
 
 
@@ -114,7 +118,8 @@ def dumps_message(message: Any) -> str:
         data = {"kind": kind_of(type(message)), **data}
     text = _write(data)
     # A message passes through JavaScript, which would round large numbers.
-    return _encode(_tag_numbers(data, _LEAST_INEXACT)) if _LONG_NUMBER.search(text) else text
+    has_long_number = b"0" * 16 in text.encode().translate(_DIGITS_AS_ZEROS)
+    return _encode(_tag_numbers(data, _LEAST_INEXACT)) if has_long_number else text
 
 
 def dumps_result(value: Any) -> str:
@@ -138,7 +143,10 @@ def _data(value: Any, is_kept: bool, owners: tuple[int, ...]) -> Any:
     if cls in _SCALARS:
         return value
     if cls is list or cls is tuple:
-        return value if _SCALARS.issuperset(map(type, value)) else [_data(item, is_kept, owners) for item in value]
+        if _SCALARS.issuperset(map(type, value)):
+            return value
+        flatten = _flattener(type(value[0]), is_kept)
+        return [flatten(item) or _data(item, is_kept, owners) for item in value]
     if isinstance(value, dict):
         return _dict(value, is_kept, owners)
     if id(value) in owners:
@@ -153,6 +161,25 @@ def _data(value: Any, is_kept: bool, owners: tuple[int, ...]) -> Any:
         if item is not None or is_kept or isinstance(value, tuple):
             data[name] = item if type(item) in _SCALARS else _data(item, is_kept, owners)
     return data
+
+
+@caches.cache
+def _flattener(cls: type, is_kept: bool) -> Callable[[Any], dict[str, Any] | None]:
+    """Like `_data` for an instance of the class whose fields are all scalars. It returns None for any other value.
+
+    A log is a list of those, and is written after most events. Code that names the fields is five times as fast as a loop.
+    """
+    names = field_names(cls)
+    if not names or issubclass(cls, dict) or (is_kept and needs_kind(cls)):
+        return lambda _: None
+    return _compile_flattener(*names.items())(cls, _SCALARS if is_kept else _SCALARS - {type(None)})
+
+
+@functools.cache
+def _compile_flattener(*names: tuple[str, str]) -> Callable[..., Any]:
+    items = ", ".join(f"{name!r}: item{index}" for index, (_, name) in enumerate(names))
+    tests = " and ".join(f"type(item{index} := value.{field}) in scalars" for index, (field, _) in enumerate(names))
+    return eval(f"lambda cls, scalars: lambda value: {{{items}}} if type(value) is cls and {tests} else None")
 
 
 def _dict(value: dict[Any, Any], is_kept: bool, owners: tuple[int, ...]) -> Any:
