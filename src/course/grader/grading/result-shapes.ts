@@ -16,6 +16,9 @@ interface WrongResult extends Mismatch {
   readonly result: unknown;
 }
 
+/** How many results of the right shape to remember. */
+const MAX_FITTING = 32;
+
 /**
  * Turns a case's crash after a result of the wrong shape into the learner's failure. Nothing else changes: a test may
  * tolerate such a result, or have a better message for it.
@@ -28,10 +31,16 @@ export function guardCase(
 ): Cases[string] {
   return (t) => {
     let latest: WrongResult | undefined;
+    /** Recent results that had their shape. `inspect()` returns the same one after most events. */
+    const fitting = new Map<string, string>();
     const watch: ResultWatcher = (method, task) => {
       if (!isDeclared(shapes, method)) return;
       task.whenSettled((settled) => {
-        if (settled.kind === 'returned') latest = checkResult(shapes, method, decode(settled.text)) ?? latest;
+        if (settled.kind !== 'returned' || fitting.get(settled.text) === method) return;
+        const wrong = checkResult(shapes, method, decode(settled.text));
+        if (fitting.size === MAX_FITTING) fitting.clear();
+        if (wrong) latest = wrong;
+        else fitting.set(settled.text, method);
       });
     };
     const blame = (error: unknown): unknown => {

@@ -58,7 +58,8 @@ export class Tape {
     let index = 0;
     const answer = (): never => this.answers[index++] as never;
     const inspect = (): unknown => readState(answer());
-    for (const frame of this.frames) check?.({ ...frame, inspect, sent: answer, diskUsage: answer, isCut: answer });
+    for (const { now, step, events } of this.frames)
+      check?.({ now, step, events, inspect, sent: answer, diskUsage: answer, isCut: answer });
   }
 
   private keep<Answer>(answer: Answer): Answer {

@@ -32,8 +32,12 @@ export function inferBallot(elections: readonly Election[]): Ballot | undefined 
   const placeOfTerm = meanings.findIndex((each) => each.includes(byTerm));
   if (placeOfTerm < 0 || meanings.some(({ length }) => length === 0) || samples.some((each) => each.form !== form))
     return undefined;
+  const [beginning = ''] = form.split('#');
   return (sent) => {
-    const message = read(sent);
+    const text = textOf(sent);
+    // Most messages are no votes, and finding their numbers would take a large part of a case's time.
+    if (!text.startsWith(beginning)) return undefined;
+    const message = read(sent, text);
     if (message.form !== form) return undefined;
     const vote = { ...message, term: message.numbers[placeOfTerm]! };
     const fits = meanings.every((each, index) => each.every((meaning) => meaning(vote) === vote.numbers[index]));
@@ -41,8 +45,10 @@ export function inferBallot(elections: readonly Election[]): Ballot | undefined 
   };
 }
 
-function read(sent: Sending): { form: string; numbers: readonly number[]; from: number; to: number } {
-  const text = textOf(sent);
+function read(
+  sent: Sending,
+  text = textOf(sent),
+): { form: string; numbers: readonly number[]; from: number; to: number } {
   const { from, to } = sent.message;
   return { form: text.replace(NUMBER, '#'), numbers: (text.match(NUMBER) ?? []).map(Number), from, to };
 }

@@ -69,22 +69,24 @@ export class History {
 
   /** @param events the events of one step at this server */
   add(occasion: Occasion, events: readonly SimulationEvent[], after: Server | undefined): Turn {
-    const { node } = occasion;
-    const happening = { ...occasion, step: ++this.step };
+    // This runs after every event, and copying fields with `...` would take several times as long.
+    const { now, node, runStep } = occasion;
+    const step = ++this.step;
+    const happening = { now, node, runStep, step };
     const term = after?.term ?? 0;
     const sent: Sending[] = [];
     let got: Delivery | undefined;
     for (const { kind, message, lost = [] } of events) {
       const sending = message && this.sendings.get(message.id);
       if (kind === 'crash') this.crashes.push({ ...happening, lost });
-      else if (kind === 'send') sent.push({ ...happening, message: message!, term });
-      else if (sending) this.deliveries.push((got = { ...happening, sent: sending, term }));
+      else if (kind === 'send') sent.push({ now, node, runStep, step, message: message!, term });
+      else if (sending) this.deliveries.push((got = { now, node, runStep, step, sent: sending, term }));
     }
     for (const sending of sent) this.sendings.set(sending.message.id, sending);
     const cause = events.some(({ kind }) => kind === 'sync') ? 'sync' : events[0]!.kind;
     if (sent[0]) this.request ??= shapeOf(sent[0]);
     if (sent[1] && cause === 'timer' && after?.role === 'leader') this.heartbeat ??= shapeOf(sent[1]);
-    const turn = { ...happening, cause, before: this.turnsOf(node).at(-1)?.after, after, got, sent };
+    const turn = { now, node, runStep, step, cause, before: this.turnsOf(node).at(-1)?.after, after, got, sent };
     this.turns.push(turn);
     (this.turnsByNode[node] ??= []).push(turn);
     this.look(happening, after);

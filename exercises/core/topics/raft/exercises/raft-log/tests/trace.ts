@@ -40,7 +40,7 @@ export class Trace {
 
   /** @param events the events of one step at one server */
   add(
-    occasion: Occasion,
+    { now, node, runStep }: Occasion,
     events: readonly SimulationEvent[],
     before: Server | undefined,
     after: Server | undefined,
@@ -48,7 +48,7 @@ export class Trace {
     const { kind: cause, message, lost = [] } = events.find(({ kind }) => kind === 'sync') ?? events[0]!;
     const sent: Sending[] = [];
     const got = message && this.sendings.get(message.id);
-    const turn = { ...occasion, step: this.turns.length, cause, before, after, got, sent, lost };
+    const turn = { now, node, runStep, step: this.turns.length, cause, before, after, got, sent, lost };
     for (const event of events)
       if (event.kind === 'send' && after) sent.push({ message: event.message!, sender: after, turn });
     for (const sending of sent) this.sendings.set(sending.message.id, sending);
