@@ -1,7 +1,8 @@
 /**
  * Seconds from Run Tests after an edit to the result of the learner's current step, with the grader set up as in the
  * editor. The floor is the previous release with its own tests, and the two take turns. `--only` takes the ids of
- * exercises, languages and situations, as in `--only python,saga-orchestrator,last`.
+ * exercises, languages and situations, as in `--only python,saga-orchestrator,last`. `DSM_REPETITIONS=3` gives
+ * medians, in three times the time.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
@@ -32,7 +33,7 @@ const EXERCISES = [
   'kv-snapshots',
   'kv-shards',
 ];
-const REPETITIONS = Number(process.env['DSM_REPETITIONS'] ?? 3);
+const REPETITIONS = Number(process.env['DSM_REPETITIONS'] ?? 1);
 /** The time allowed for the next processes to get ready, as they do while a learner types, in milliseconds. */
 const PAUSE = 500;
 
@@ -55,7 +56,7 @@ interface Situation {
 }
 
 const SITUATIONS: Record<string, Situation> = {
-  first: { title: 'the first step fails', part: 'starter', passes: false },
+  first: { title: 'the first step fails', part: 'starter', passes: false, exercise: 'circuit-breaker' },
   last: { title: 'the last step passes', part: 'solution', passes: true },
   failing: {
     title: 'the last step fails',

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { cacheFolder, inProject, root } from '../../../scripts/lib/project.ts';
 
 /** The release before this one. */
-export const PREVIOUS = { version: '0.8.0', commit: '3addca96' };
+export const PREVIOUS = { version: '0.9.0', commit: '52666630' };
 
 /** Takes a commit from git's history, and gives it today's libraries. @returns its folder */
 export function checkOut(commit: string): string {
