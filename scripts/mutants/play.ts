@@ -9,7 +9,7 @@ import { beforeEachPage, onBrowser } from './browsers.ts';
 import { reload } from './reloading.ts';
 import type { Step } from './selection.ts';
 import { loadTests, runTests } from './tests.ts';
-import { allow } from './watchdog.ts';
+import { allow } from '../lib/watchdog.ts';
 
 export interface Plan {
   readonly steps: readonly Step[];

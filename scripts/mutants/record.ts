@@ -7,7 +7,7 @@ import { BrowserCoverage } from './browser-coverage.ts';
 import { isOfPanels } from './changes.ts';
 import { collectExecutedRanges } from './ranges.ts';
 import { computeFingerprint, sourcesOf, type Batch, type Recording } from './recordings.ts';
-import { processorSeconds } from './processor-time.ts';
+import { processorSeconds } from '../lib/processor-time.ts';
 import { loadTests, runTests, titlesIn } from './tests.ts';
 
 /** Asking V8 takes some milliseconds, so quicker tests than this share a batch. */

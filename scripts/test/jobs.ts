@@ -2,6 +2,7 @@
 import { messageOf } from '../../src/shared/contract/messaging/errors.ts';
 import { isEmpty, maySkip, nothing, type Counts, type Report } from '../../test/harness/counts.ts';
 import { TIMEOUT_MS } from '../../test/harness/mocha.ts';
+import type { FileRun } from '../../test/harness/mocha-worker.ts';
 import type { Scenario } from '../../test/host/scenarios.ts';
 import { installNode, oldestNode } from '../lib/node-version.ts';
 import { inProject } from '../lib/project.ts';
@@ -91,19 +92,20 @@ export interface FileOptions extends TestOptions {
   /** The timeout for each test, in milliseconds. */
   readonly timeout?: number;
   readonly env?: Environment;
-  /** A pattern for the titles of the tests to run in one file. `grep` overrides it. */
-  readonly titlesIn?: (file: string) => string | undefined;
+  /** What holds for one file only. A `grep` for all files overrides its own. */
+  readonly optionsOf?: (file: string) => Pick<FileRun, 'grep' | 'cpuSeconds'>;
 }
 
 export function fileJobs(files: readonly string[], options: FileOptions): readonly Job[] {
   const { timeout = TIMEOUT_MS, env, vscode = newestServer } = options;
   const workers = new Workers({ DSM_VSCODE_SERVER: vscode, ...env });
   return files.map((file): Job => {
-    const grep = options.grep ?? options.titlesIn?.(file);
+    const own = options.optionsOf?.(file);
+    const grep = options.grep ?? own?.grep;
     // A filter may leave a file without tests, and so may a system on which they don't apply.
     const expectsTests = grep === undefined && !env?.['DSM_CHANGED'] && process.platform === 'linux';
     const attempt = async () => {
-      const report = await workers.run({ files: [file], timeout, grep, isVerbose: files.length === 1 });
+      const report = await workers.run({ ...own, files: [file], timeout, grep, isVerbose: files.length === 1 });
       return report && expectsTests ? requireTests(file, report) : report;
     };
     if (opensEditor(file)) return { name: file, ...IN_EDITOR, run: inBrowser(() => inWindow(attempt)) };

@@ -147,15 +147,20 @@ export function nearestSuites(named: readonly string[], all: readonly Guard[], o
   return suites.filter(({ jobs }) => jobs.length > 0);
 }
 
+/** A guard is ended as an endless loop once it has taken this many times its usual time, and this much more. */
+const [SLOWDOWN, SPARE_SECONDS] = [4, 30];
+
 /** Guards run as in the gate, where their times were measured: on samples, and the unit tests first. */
 function guardJobs(guards: readonly Guard[], options: TestOptions): readonly Job[] {
   const byFile = Map.groupBy(guards, ({ file }) => file);
-  const titlesIn = (file: string): string | undefined => {
-    const parts = byFile.get(file)!.map(({ titles }) => titles);
-    return parts.includes(undefined) ? undefined : parts.join('|');
+  const optionsOf: FileOptions['optionsOf'] = (file) => {
+    const parts = byFile.get(file)!;
+    const usual = parts.reduce((sum, { seconds }) => sum + seconds, 0);
+    const grep = parts.every(({ titles }) => titles) ? parts.map(({ titles }) => titles).join('|') : undefined;
+    return { grep, cpuSeconds: SPARE_SECONDS + SLOWDOWN * usual };
   };
   const env = { ...SAMPLES, DSM_CRAWL: '' };
-  return fileJobs([...byFile.keys()], { ...options, titlesIn, env }).map((job) => ({
+  return fileJobs([...byFile.keys()], { ...options, optionsOf, env }).map((job) => ({
     ...job,
     isEarly: !isSweep(job.name) && !opensBrowser(job.name),
   }));

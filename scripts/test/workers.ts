@@ -46,7 +46,11 @@ export class Workers {
 
 function requestReport(worker: ChildProcess, fileRun: FileRun): Promise<Report | undefined> {
   return new Promise((resolve) => {
-    const onExit = (): void => resolve(undefined);
+    const onExit = (_: unknown, signal: string | null): void => {
+      if (signal === 'SIGKILL' && fileRun.cpuSeconds !== undefined)
+        console.error(`A test in ${fileRun.files.join()} took far longer than usual. Look for an endless loop.`);
+      resolve(undefined);
+    };
     worker.once('exit', onExit).once('message', (report) => {
       worker.off('exit', onExit);
       resolve(report as Report);

@@ -11,6 +11,11 @@ export interface FileRun {
   /** The time limit for each test, in milliseconds. */
   readonly timeout: number;
   readonly grep?: string | undefined;
+  /**
+   * The processor time after which a test ends this process. Mocha's timeout can't interrupt an endless loop, which is
+   * what a bug in a simulation often turns into.
+   */
+  readonly cpuSeconds?: number;
   /** Whether the tests that pass are listed, too. */
   readonly isVerbose: boolean;
 }
@@ -23,7 +28,7 @@ class FailureReporter extends Mocha.reporters.Base {
   }
 }
 
-async function runFiles({ files, timeout, grep, isVerbose }: FileRun): Promise<Report> {
+async function runFiles({ files, timeout, grep, cpuSeconds, isVerbose }: FileRun): Promise<Report> {
   const mocha = new Mocha({
     timeout,
     forbidPending: !maySkip,
@@ -32,8 +37,13 @@ async function runFiles({ files, timeout, grep, isVerbose }: FileRun): Promise<R
     ...(grep === undefined ? {} : { grep }),
   });
   for (const file of files) mocha.addFile(file);
+  const watchdog = cpuSeconds === undefined ? undefined : await import('../../scripts/lib/watchdog.ts');
+  const restartWatchdog = (): void => watchdog?.allow(cpuSeconds!);
+  restartWatchdog();
+  if (watchdog) mocha.suite.beforeEach(restartWatchdog);
   await mocha.loadFilesAsync();
   const report = await runMocha(mocha);
+  watchdog?.allow(Infinity);
   mocha.dispose();
   // Node would write its cache only on exit, so in a fresh clone every worker would strip the same types again.
   flushCompileCache();

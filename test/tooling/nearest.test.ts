@@ -1,9 +1,13 @@
 import assert from 'node:assert/strict';
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { mock } from 'node:test';
 import { findDependencies } from '../../scripts/test/dependencies.ts';
 import { opensBrowser, testFiles } from '../../scripts/test/files.ts';
 import { GUARDS } from '../../scripts/test/guards.ts';
 import { findNearestTests, fitIntoBudget, matchName } from '../../scripts/test/nearest.ts';
+import { Workers } from '../../scripts/test/workers.ts';
 
 /** Each name in braces has to match, and not just one of them. */
 function expandBraces(pattern) {
@@ -121,5 +125,31 @@ describe('the time for the nearest tests', () => {
   it('is spent once on each test, so a file is taken either whole or in parts', () => {
     assert.deepEqual(fit(guard('a', 6), guard('a', 6), guard('a', 1, '1')), [['a'], []]);
     assert.deepEqual(fit(guard('a', 1, '1'), guard('a', 1, '2'), guard('a', 6)), [['a1', 'a2'], []]);
+  });
+});
+
+describe('a test with an endless loop', () => {
+  it('is ended when it has used up its processor time, whereas the tests before it may add up to more', async () => {
+    const folder = mkdtempSync(path.join(tmpdir(), 'endless-'));
+    const [file, mark] = ['loop.test.mjs', 'reached'].map((name) => path.join(folder, name));
+    writeFileSync(
+      file,
+      `import { writeFileSync } from 'node:fs';
+      const used = () => process.cpuUsage().user + process.cpuUsage().system;
+      const work = () => { const start = used(); while (used() - start < 5e5); };
+      for (const title of 'abcde') it(title, work);
+      it('loops', () => { writeFileSync(${JSON.stringify(mark)}, ''); for (;;); });`,
+    );
+    const said = mock.method(console, 'error', () => {});
+    try {
+      assert.equal(
+        await new Workers({}).run({ files: [file], timeout: 0, cpuSeconds: 2, isVerbose: false }),
+        undefined,
+      );
+      assert.ok(existsSync(mark), 'It was ended before the loop.');
+    } finally {
+      said.mock.restore();
+      rmSync(folder, { recursive: true });
+    }
   });
 });
