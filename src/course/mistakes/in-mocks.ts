@@ -27,9 +27,7 @@ const Panel = v.object({
   walked: v.fallback(v.optional(Walked), undefined),
   stages: v.fallback(
     v.object({
-      ended: v.array(
-        v.object({ stage: v.string(), text: v.optional(v.string()), numbers: v.optional(v.array(v.string())) }),
-      ),
+      ended: v.array(v.object({ stage: v.string(), numbers: v.optional(v.array(v.string())) })),
     }),
     { ended: [] },
   ),

@@ -62,6 +62,22 @@ describe('the open mistakes that the ranking weighs', () => {
     ]);
   });
 
+  it('have no challenge of a technical round', () =>
+    assert.equal(told(NO_PROGRESS, { ...mockWith([storm]), kind: 'technical' }), ''));
+
+  it('have each flaw of a walk-through, until a later walk-through of that scenario is without it', () => {
+    const jobs = [{ id: 'cache', does: '', standing: 'missing', remedy: '', topic: 'caching' }];
+    const flaw = { id: 'no-cache', job: 'cache', headline: '', details: '', followUp: '', remedy: '' };
+    const first = mockWith([], { walked: { jobs, flaws: [flaw] } });
+    const after = (more) => told(NO_PROGRESS, first, mockWith([], { at: noon + 2 * DAY, ...more }));
+    const clean = { jobs: [], flaws: [] };
+    assert.deepEqual([{}, { walked: clean, scenario: ['any', 'other'] }, { walked: clean }].map(after), [
+      'caching: flaw',
+      'caching: flaw',
+      '',
+    ]);
+  });
+
   it('end only in a later mock that is unguided, and gets the same thing right on the first try', () => {
     const after = (standing, more) =>
       told(NO_PROGRESS, mockWith([storm]), mockWith([{ ...storm, standing }], { at: noon + 2 * DAY, ...more }));

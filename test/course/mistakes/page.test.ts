@@ -112,6 +112,13 @@ describe('the page "Before the Interview"', () => {
     ]);
   });
 
+  it("rehearses a topic's first answer if none is to be learned first, but only after a mistake in that topic", () => {
+    const spoken = { kind: 'short-answer', title: 'Why three?', prompt: '', solution: 'So.' };
+    const plain = { title: 'Quorums', questions: [spoken] };
+    const rehearses = (mistakes) => linesOf(pageOf({ mistakes, topics: [plain] })).includes('Why three? | So.');
+    assert.deepEqual([rehearses([{ ...race, topic: plain }]), rehearses([race])], [true, false]);
+  });
+
   it('prints the first entries of every section, and says how many are left out', () => {
     const page = pageOf({
       mistakes: [...Array.from({ length: 60 }, (_, at) => ({ ...race, subject: `Race ${at}` }))],

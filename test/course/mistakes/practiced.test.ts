@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
-import { collectMistakes } from '../../../src/course/mistakes/record.ts';
+import { collectMistakes, listPracticedTopics } from '../../../src/course/mistakes/record.ts';
 import { designDrillsOf } from '../../../src/course/pack/design-drills/offered.ts';
+import { topicsOf } from '../../../src/course/practice/syllabus.ts';
 import { drillKey } from '../../../src/course/progress/design-drills.ts';
 import { recordAnswer, NO_PROGRESS, questionKey } from '../../../src/course/progress/progress.ts';
 import { corePack } from '../pack/loaded.ts';
@@ -40,6 +41,17 @@ describe("a mock's open mistakes", () => {
     assert.deepEqual(
       [answering(topic, '++++', noon + 1), own].map((progress) => openAfter(mock, progress).length),
       [1, 0],
+    );
+  });
+
+  it("add a missed point's question to its scenario's topic, and leave the other topics as they are", () => {
+    const past = [mockWith([], { scenario, compared: [{ id: 'a', mark: 'missed', strong: 'Locks', topic: 'cap' }] })];
+    const changed = listPracticedTopics({ progress: NO_PROGRESS, past }, packs).filter(
+      (topic) => !topicsOf(packs).includes(topic),
+    );
+    assert.deepEqual(
+      changed.map(({ topicId, questions }) => [topicId, questions.at(-1).questionId]),
+      [['design-scenarios', 'ticket-booking: design']],
     );
   });
 

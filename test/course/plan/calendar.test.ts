@@ -57,6 +57,9 @@ describe('the calendar before an interview', () => {
     assert.equal(fill([read, task('break', 'own', 4, { topic: a }), ...visits]), 'core/a/lesson/lesson own x y|z|||');
   });
 
+  it('counts a scene without its lesson as a visit', () =>
+    assert.equal(fill([...'xyz'].map((id) => task('watch', id, 3, { topic: topic(id, 0) }))), 'x y|z|||'));
+
   it("lets a gap's questions share the day of a long task", () =>
     assert.equal(fill([task('revisit', 'r', 5, { topic: a }), task('project', 'p', 90)]), 'r p||||'));
 

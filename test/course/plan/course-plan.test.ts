@@ -106,10 +106,14 @@ describe('the plan without an interview', () => {
     const exercises = [{ exerciseId: 'e', title: 'Exercise', minutes: 110 }];
     const modules = [moduleOf('x', 9, { exercises })];
     const course = { modules, interview: { check: [], topics: [{ id: 'x8', exercise: 'e' }] } };
-    const { days: all, leftOut } = plan(UNHURRIED, [course]);
+    const { days: all, path, leftOut } = plan(UNHURRIED, [course]);
     assert.deepEqual(
       { dayCount: all.length, leftOut: leftOut.map((task) => task.topic.title) },
       { dayCount: 7, leftOut: ['x6', 'x7'] },
+    );
+    assert.deepEqual(
+      path.flatMap((task) => (task.kind === 'build' ? task.topic.title : [])),
+      ['x0', 'x1', 'x2', 'x3', 'x4', 'x5', 'x8'],
     );
   });
 

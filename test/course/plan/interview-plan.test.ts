@@ -13,7 +13,7 @@ import {
   withInterview,
   type Progress,
 } from '../../../src/course/progress/progress.ts';
-import { answering, assessed, DAY, noon, topic } from '../practice/topics.ts';
+import { answering, assessed, DAY, mockWith, noon, topic } from '../practice/topics.ts';
 
 const [method, a, b, c] = [topic('method', 8), topic('a', 8), topic('b', 8), topic('c', 8)];
 const designs = topic('designs', 0, 3);
@@ -97,6 +97,12 @@ describe('the plan until an interview', () => {
         .find(({ kind }) => kind === 'mock')?.id;
     assert.equal(first(NO_PROGRESS), 'mock/0');
     assert.equal(first(answering(designs, '+', noon - DAY)), 'mock/1');
+  });
+
+  it('names the scenario that the learner took for a finished mock', () => {
+    const past = [mockWith([{}], { at: noon - DAY, scenario: ['designs', 'd1'] })];
+    const { path } = buildInterviewPlan({ progress: NO_PROGRESS, past }, [plain], noon, noon + 7 * DAY);
+    assert.equal(path.find(({ id }) => id === 'mock/0').scenario.question.questionId, 'd1');
   });
 
   describe('after a mock interview with three challenges', () => {
