@@ -1,8 +1,10 @@
 /** Seeded candidates use the real Home for three weeks. They work, skip days and go their own way. */
 import assert from 'node:assert/strict';
+import { pastInterviews } from '../../../src/course/interview/past.ts';
 import { DESIGN_DRILL_MINUTES } from '../../../src/course/pack/design-drills/drill.ts';
 import { designDrillsOf } from '../../../src/course/pack/design-drills/offered.ts';
 import { plannedMinutes } from '../../../src/course/plan/calendar.ts';
+import { buildPlan } from '../../../src/course/plan/plan.ts';
 import { reviewMinutes } from '../../../src/course/plan/review.ts';
 import { isDone, isRound, isStudy, isSkipped, sumTaskMinutes } from '../../../src/course/plan/task.ts';
 import { designScenarios } from '../../../src/course/practice/interview.ts';
@@ -26,14 +28,23 @@ async function startLearner(minutes: number) {
 }
 
 const planOf = async (learner) => (await learner.plan.agenda()).plan;
+/** The plan from which this morning's list was chosen. Home shows the one that is then built around that list. */
+function draftOf({ services: { progress, written }, catalog, now }) {
+  const { current, missed } = progress;
+  const learner = { progress: current, past: pastInterviews(written.all), written: written.all, missed };
+  return buildPlan(learner, catalog.packs, now);
+}
 async function rowsOf(learner) {
   const { standing } = await learner.home();
   return standing ? [...standing.rows, ...standing.folded.rows] : [];
 }
 const ownIdsOf = ({ days: [today], doneAhead }) => today.flatMap((task) => (doneAhead.includes(task) ? [] : task.id));
 
-/** Asserts the rules that a coach would check, in a plan that was made this morning. */
-function assertSound({ days, minutesPerDay }, where: string) {
+/**
+ * Asserts the rules that a coach would check, in a plan that was made this morning.
+ * @param firstOpenDay 1 if today's list is fixed. Like finished work, it then mustn't keep a lesson out of the plan.
+ */
+function assertSound({ days, minutesPerDay }, firstOpenDay: number, where: string) {
   const placed = days.flatMap((tasks, day) => tasks.map((task) => ({ task, day })));
   for (const [day, tasks] of days.entries()) {
     const timed = tasks.filter(({ kind, minutes }) => minutes > 0 && kind !== 'page' && kind !== 'revisit');
@@ -41,7 +52,7 @@ function assertSound({ days, minutesPerDay }, where: string) {
   }
   for (const [index, { task, day }] of placed.entries()) {
     const needed =
-      task.kind === 'learn' || task.doneAt
+      task.kind === 'learn' || task.doneAt || day < firstOpenDay
         ? undefined
         : (task.drill?.lesson ?? (task.topic ?? task.items?.[0])?.topicId);
     const later = placed.slice(index + 1);
@@ -139,7 +150,8 @@ describe('candidates with three weeks', () => {
       let evening = [];
       for (let day = 1; day <= DAYS; day++) {
         const morning = await planOf(learner);
-        assertSound(morning, `Day ${day}`);
+        assertSound(draftOf(learner), 0, `Day ${day}, as drafted`);
+        assertSound(morning, 1, `Day ${day}`);
         assertMissesFirst(morning, `Day ${day}`);
         await assertNothingHidden(learner, first, `Day ${day}`);
         if (evening.length > 0)
