@@ -2,7 +2,8 @@
 import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { playAll } from '../test/screenshots/animation.ts';
-import { LAPTOP, openWindow, pictureOf, wear } from '../test/screenshots/window.ts';
+import { UP_TO_FAILURE } from '../test/screenshots/exercise.ts';
+import { openWindow, pictureOf, wear } from '../test/screenshots/window.ts';
 import { encode } from './lib/ffmpeg.ts';
 import { cacheFolder, inProject } from './lib/project.ts';
 import { run } from './lib/run.ts';
@@ -11,10 +12,11 @@ if ((await run(process.execPath, [inProject('scripts/build.ts'), '--production']
 const folder = path.join(cacheFolder, 'animation');
 await rm(folder, { recursive: true, force: true });
 await mkdir(folder, { recursive: true });
-const workbench = await openWindow({ viewport: LAPTOP });
+// All frames need the same size, and the story of the exercise sets this one.
+const workbench = await openWindow({ viewport: UP_TO_FAILURE });
 const frames: { readonly file: string; readonly milliseconds: number }[] = [];
 try {
-  await wear(workbench, 'dark');
+  await wear(workbench, 'light');
   for await (const milliseconds of playAll(workbench)) {
     const file = `${frames.length + 1}.png`;
     await writeFile(path.join(folder, file), await pictureOf(workbench.page));

@@ -29,11 +29,11 @@ const isShown = (file: string): boolean => pages.some((text) => text.includes(`m
 if ((await run(process.execPath, [inProject('scripts/build.ts'), '--production'])) !== 0) process.exit(1);
 const review = path.join(cacheFolder, 'screenshots');
 for (const folder of [review, inProject('media/screenshots')]) await mkdir(folder, { recursive: true });
-for (const { name, prepare } of chosen) {
+for (const { name, prepare, extensions = [] } of chosen) {
   const themes = THEMES.filter((theme) => !values.shown || isShown(`${name}-${theme}.png`));
   if (themes.length === 0) continue;
   // Each picture gets a new window, so it shows only what was prepared for it.
-  const workbench = await openWindow({ viewport: { width: 1120, height: 760 }, scale: 1.5 });
+  const workbench = await openWindow({ viewport: { width: 1120, height: 760 }, scale: 1.5, extensions });
   try {
     await prepare(workbench);
     for (const theme of themes) {

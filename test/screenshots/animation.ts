@@ -1,16 +1,16 @@
 /** The stories of the animation on the front page. Each yields the milliseconds for which a frame is shown. */
 import type { Frame } from 'playwright-core';
 import type { Workbench } from '../harness/workbench.ts';
-import { closeEditors, openFreePlay, press } from '../host/ui/learner.ts';
-import { openFailingRun, openFaultyElection, runFailingTests } from './exercise.ts';
+import { closeEditors, openFreePlay } from '../host/ui/learner.ts';
+import { crashCache, drawShop } from './design.ts';
+import { openFaultyElection, runFailingTests } from './exercise.ts';
 import { closeSideBar } from './side-bar.ts';
 
-const STEP = 1_000;
-const TO_READ = 2_500;
-const LAST_STEPS = 5;
+const STEP = 1_500;
+const TO_READ = 4_500;
 
 export async function* playAll(workbench: Workbench): AsyncGenerator<number, void> {
-  for (const story of [playCap, playBug, playFailover]) {
+  for (const story of [playCap, playDesign, playBug]) {
     await closeEditors(workbench);
     yield* story(workbench);
   }
@@ -27,7 +27,6 @@ export async function* playCap(workbench: Workbench): AsyncGenerator<number, voi
   const frame = await openFreePlay(workbench, 'CAP');
   const available = frame.getByRole('group', { name: /^AP/ });
   const consistent = frame.getByRole('group', { name: /^CP/ });
-  yield STEP;
   await available.locator('[data-gap]').last().click();
   await consistent.getByText('Cut off: 1 of 3').waitFor();
   yield STEP;
@@ -43,49 +42,21 @@ export async function* playCap(workbench: Workbench): AsyncGenerator<number, voi
   await send('Cleo', 'Read price');
   await consistent.getByText('Not available').waitFor();
   await waitForProof(frame);
-  yield TO_READ * 2;
-}
-
-/** The tests find a bug in a learner's Raft, and the learner steps through the end of the failing run. */
-async function* playBug(workbench: Workbench): AsyncGenerator<number, void> {
-  const exercise = await openFaultyElection(workbench);
-  yield STEP * 1.5;
-  await runFailingTests(exercise);
-  yield TO_READ * 2;
-  const run = await openFailingRun(workbench, exercise);
-  await press(run, 'Step back', LAST_STEPS);
-  for (let step = 0; step < LAST_STEPS; step++) {
-    yield STEP;
-    await press(run, 'Step forward', 1);
-  }
   yield TO_READ;
 }
 
-/** DynamoDB's leader crashes, and a write fails until the next leader has waited out the old lease. */
-export async function* playFailover(workbench: Workbench): AsyncGenerator<number, void> {
-  await closeSideBar(workbench);
-  const frame = await openFreePlay(workbench, 'DynamoDB');
+/** A shop on the whiteboard loses its cache, and its API runs out of threads. */
+async function* playDesign(workbench: Workbench): AsyncGenerator<number, void> {
+  const frame = await drawShop(workbench);
   yield STEP;
-  await frame.locator('[role=img] [data-node="0"]').first().click();
-  await frame.getByRole('menuitem', { name: /^Crash/ }).click();
-  await frame.getByText('No leader').first().waitFor();
-  yield STEP * 1.5;
-  await frame.getByRole('button', { name: 'Ana: Set the stock to 20' }).click();
-  await frame.getByRole('button', { name: 'Pause', exact: true }).click();
-  for (const milestone of [/attempt fails/, /is elected/, /waits for the old lease/, /begins to serve/, /commits/]) {
-    await stepUntil(frame, milestone);
-    yield STEP * 1.5;
-  }
-  await stepUntil(frame, /is told.*20/);
-  await waitForProof(frame);
-  yield TO_READ * 2;
+  await crashCache(frame);
+  yield TO_READ;
 }
 
-/** Steps forward until the sentence under the picture matches. */
-async function stepUntil(frame: Frame, sentence: RegExp): Promise<void> {
-  for (let steps = 0; steps < 30; steps++) {
-    await press(frame, 'Step forward', 1);
-    if (sentence.test(await frame.locator('.sentence-title').innerText())) return;
-  }
-  throw new Error(`No step's sentence matched ${sentence}.`);
+/** The tests find a bug in a learner's Raft. */
+async function* playBug(workbench: Workbench): AsyncGenerator<number, void> {
+  const exercise = await openFaultyElection(workbench);
+  yield STEP;
+  await runFailingTests(exercise);
+  yield TO_READ;
 }

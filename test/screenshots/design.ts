@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import type { Workbench } from '../harness/workbench.ts';
-import { handInDesign, playFlashSaleIn, press } from '../host/ui/flash-sale.ts';
+import { handInDesign, press } from '../host/ui/flash-sale.ts';
 import { chooseInterview, waitForPanel, openFile, runDesign, title } from '../host/ui/learner.ts';
 import { closeSideBar } from './side-bar.ts';
 import { LAPTOP } from './window.ts';
@@ -39,28 +39,24 @@ async function addBox(frame: Frame, caller: string, name: string): Promise<void>
   await boxOf(frame, name).waitFor();
 }
 
-async function tidyUp(frame: Frame): Promise<void> {
+/** A shop that meets its goals. */
+export async function drawShop(workbench: Workbench): Promise<Frame> {
+  const frame = await openShop(workbench);
+  for (const [caller, name] of SHOP) await addBox(frame, caller, name);
   await buttonOf(frame, 'Tidy up').click();
   await frame.getByText('the design meets both goals').waitFor();
-}
-
-async function openMenuOfCache(frame: Frame): Promise<void> {
-  await boxOf(frame, 'Redis').click({ button: 'right' });
-  await frame.getByRole('menuitem', { name: 'Crash it' }).waitFor();
+  return frame;
 }
 
 /** Stops when the API has run out of threads. */
-async function crashCache(frame: Frame): Promise<void> {
+export async function crashCache(frame: Frame): Promise<void> {
+  await boxOf(frame, 'Redis').click({ button: 'right' });
   await frame.getByRole('menuitem', { name: 'Crash it' }).click();
   await frame.getByRole('list', { name: 'Chain of causes' }).getByRole('button').nth(1).click();
 }
 
 export async function showBrokenDesign(workbench: Workbench): Promise<void> {
-  const frame = await openShop(workbench);
-  for (const [caller, name] of SHOP) await addBox(frame, caller, name);
-  await tidyUp(frame);
-  await openMenuOfCache(frame);
-  await crashCache(frame);
+  await crashCache(await drawShop(workbench));
 }
 
 /** Predicts the box that a hot key saturates, and watches the run. */
@@ -87,43 +83,6 @@ export async function showMock(workbench: Workbench): Promise<void> {
   await waitForPlayback(frame);
   // The database's badge is wider than its box, and needs room at the edge.
   await frame.getByRole('button', { name: 'Zoom out' }).click();
-}
-
-const QUESTIONS = [
-  'How many consoles are for sale?',
-  'How many buyers come?',
-  'Can we oversell?',
-  'How long do people take to pay?',
-];
-
-const NOTES = {
-  'API notes': 'POST /reservations { sku, requestId } → 201, or 409 if sold out\nPOST /reservations/{id}/payment → 200',
-  'Data model notes': 'stock(id, available)\nreservation(id, user_id, state, expires_at)',
-  'Explain your drawing':
-    'The order service reserves a console with a conditional update in PostgreSQL, and then charges the card. ' +
-    'A worker returns unpaid reservations to the stock. Redis caches the product page.',
-};
-
-/** Plays a whole mock, with questions and notes. The clock moves on by three minutes for each thing that is done. */
-export async function showReview(workbench: Workbench): Promise<void> {
-  const think = () => workbench.command('Fast Forward: Skip Three Minutes');
-  // The course keeps the clock that it starts with, so the fixture has to start first.
-  await think();
-  await workbench.page.setViewportSize({ ...LAPTOP, height: 960 });
-  await closeSideBar(workbench);
-  await chooseInterview(workbench, 'flash sale', 'flash sale');
-  const frame = await waitForPanel(workbench, /^Mock interview: /u);
-  const type = (name: string, text: string) => frame.getByRole('textbox', { name }).fill(text);
-  await playFlashSaleIn(frame, think, async (stage) => {
-    if (stage === 'requirements') {
-      for (const question of QUESTIONS) await type('A clarifying question', question).then(() => press(frame, 'Ask'));
-      await type('Sum up the requirements', 'Sell 50,000 consoles to 500,000 buyers, and never oversell.');
-    }
-    if (stage === 'design') for (const [name, text] of Object.entries(NOTES)) await type(name, text);
-    for (let times = stage === 'design' ? 3 : 1; times > 0; times--) await think();
-  });
-  await frame.getByRole('tab', { name: 'API' }).click();
-  await frame.evaluate('scrollTo(0, 0)');
 }
 
 async function waitForPlayback(frame: Frame): Promise<void> {

@@ -12,6 +12,9 @@ import { LAPTOP } from './window.ts';
 const EXERCISE = 'Raft: leader election';
 const FOLDER = 'exercises/core/topics/raft/exercises/raft-election';
 
+/** A window that ends with the failure's picture, before the heading of the first test. */
+export const UP_TO_FAILURE = { ...LAPTOP, height: 784 };
+
 /** Opens the faulty code, and returns the exercise's page beside it. */
 export async function openFaultyElection(workbench: Workbench): Promise<Frame> {
   const { page } = workbench;
@@ -22,7 +25,7 @@ export async function openFaultyElection(workbench: Workbench): Promise<Frame> {
     `${FOLDER}/solution`,
   );
   const copy = path.join(workbench.workspace!, 'exercises/raft-election');
-  await page.setViewportSize(LAPTOP);
+  await page.setViewportSize(UP_TO_FAILURE);
   await closeSideBar(workbench);
   await mkdir(copy, { recursive: true });
   for (const file of files) await writeFile(path.join(copy, file.path), withSaveAfterAnswer(file.text));
@@ -49,7 +52,7 @@ export async function runFailingTests(exercise: Frame): Promise<void> {
     .click({ force: true });
 }
 
-export async function openFailingRun(workbench: Workbench, exercise: Frame): Promise<Frame> {
+async function openFailingRun(workbench: Workbench, exercise: Frame): Promise<Frame> {
   await exercise.getByRole('button', { name: 'Step Through This Run' }).click();
   return waitForPanel(workbench, 'Your code: A server remembers its vote after a crash');
 }

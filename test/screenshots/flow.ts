@@ -18,6 +18,8 @@ const LOCKED = `book:
   return 201`;
 
 export async function showDoubleSale(workbench: Workbench): Promise<Frame> {
+  // The whole run has to fit.
+  await workbench.page.setViewportSize({ width: 1120, height: 810 });
   await writeFile(path.join(workbench.workspace!, 'tickets.mmd'), BOOKING);
   await closeSideBar(workbench);
   await openFile(workbench, 'tickets.mmd');

@@ -17,10 +17,11 @@ import {
   title,
   treeItem,
 } from '../host/ui/learner.ts';
-import { playCap, playFailover, waitForProof } from './animation.ts';
-import { showBrokenDesign, showDrill, showMock, showReview } from './design.ts';
+import { playCap, waitForProof } from './animation.ts';
+import { showBrokenDesign, showDrill, showMock } from './design.ts';
 import { showFailingExercise, showFailingRun } from './exercise.ts';
 import { showDoubleSale } from './flow.ts';
+import { showSpokenRace } from './interview.ts';
 import { closeSideBar } from './side-bar.ts';
 import { LAPTOP, TALL } from './window.ts';
 
@@ -29,6 +30,8 @@ export interface ScreenshotScenario {
   readonly name: string;
   /** Prepares the window for the picture. */
   readonly prepare: (workbench: Workbench) => Promise<unknown>;
+  /** The folders in test/fixtures/extensions that the window needs. */
+  readonly extensions?: readonly string[];
 }
 
 export const screenshotScenarios: readonly ScreenshotScenario[] = [
@@ -39,7 +42,7 @@ export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'raft-logs', prepare: showLogRepair },
   { name: 'simulators', prepare: showGallery },
   { name: 'cap', prepare: (workbench) => playToEnd(playCap(workbench)) },
-  { name: 'inside', prepare: (workbench) => playToEnd(playFailover(workbench)) },
+  { name: 'inside', prepare: showFailover },
   { name: 'puzzle', prepare: (workbench) => showScene(workbench, 'Lose a committed entry', 1) },
   { name: 'interview-questions', prepare: showInterviewQuestions },
   { name: 'saga', prepare: (workbench) => showScene(workbench, 'The orchestrator crashes mid-order', 3) },
@@ -54,7 +57,7 @@ export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'questions', prepare: showQuestions },
   { name: 'drill', prepare: showDrill },
   { name: 'mock', prepare: showMock },
-  { name: 'review', prepare: showReview },
+  { name: 'interview', prepare: showSpokenRace, extensions: ['stand-in-model'] },
   { name: 'walkthrough', prepare: showWalkthrough },
 ];
 
@@ -90,6 +93,17 @@ async function showLogRepair(workbench: Workbench): Promise<void> {
   await frame.getByRole('button', { name: /^Experiment \d/ }).click();
   await frame.getByRole('menuitem', { name: /Overwrite a log entry/ }).click();
   await frame.getByRole('button', { name: 'Show me' }).click();
+  await waitForProof(frame);
+}
+
+/** DynamoDB's leader crashes, and a write fails until the next leader has waited out the old lease. */
+async function showFailover(workbench: Workbench): Promise<void> {
+  await closeSideBar(workbench);
+  const frame = await openFreePlay(workbench, 'DynamoDB');
+  await frame.locator('[role=img] [data-node="0"]').first().click();
+  await frame.getByRole('menuitem', { name: /^Crash/ }).click();
+  await frame.getByText('No leader').first().waitFor();
+  await frame.getByRole('button', { name: 'Ana: Set the stock to 20' }).click();
   await waitForProof(frame);
 }
 

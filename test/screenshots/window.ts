@@ -33,9 +33,9 @@ const settings = {
   'distributedSystemsMastery.showAllCommands': true,
 };
 
-export function openWindow(options: Pick<WorkbenchOptions, 'viewport' | 'scale'>): Promise<Workbench> {
+export function openWindow(options: Pick<WorkbenchOptions, 'viewport' | 'scale' | 'extensions'>): Promise<Workbench> {
   if (process.platform === 'linux') useInter();
-  return openWorkbench({ ...options, isStock: true, extensions: ['fast-forward'], settings: () => settings });
+  return openWorkbench({ ...options, isStock: true, settings: () => settings });
 }
 
 function useInter(): void {

@@ -31,20 +31,14 @@ export function press(frame: Frame, name: string): Promise<void> {
   return frame.getByRole('button', { name, exact: true, disabled: false }).click();
 }
 
-/** Adds to what the candidate does in a stage, such as questions or notes. */
-type InStage = (stage: 'requirements' | 'estimates' | 'design') => Promise<unknown>;
-
 /** Plays the interview from the choice of a format to the walk-through. */
-export async function handInDesign(frame: Frame, inStage?: InStage): Promise<void> {
+export async function handInDesign(frame: Frame): Promise<void> {
   await press(frame, 'Start');
-  await inStage?.('requirements');
   await press(frame, 'Next: Estimates');
   for (const [index, number] of ['8.3k', '100', '10k', '10k'].entries())
     await frame.locator('.estimates input').nth(index).fill(number);
-  await inStage?.('estimates');
   await press(frame, 'Next: High-level design');
   await frame.getByRole('textbox', { name: 'Explain your drawing' }).waitFor();
-  await inStage?.('design');
   await press(frame, 'Mermaid text');
   await frame.getByRole('textbox', { name: 'Your design as a Mermaid flowchart' }).fill(DESIGN);
   await press(frame, 'Hand in the design');
@@ -63,11 +57,7 @@ export async function playFlashSale(workbench: Workbench, look?: (moment: string
 }
 
 /** Like `playFlashSale`, but in a panel that is already open. */
-export async function playFlashSaleIn(
-  frame: Frame,
-  look?: (moment: string) => Promise<unknown>,
-  inStage?: InStage,
-): Promise<Frame> {
+export async function playFlashSaleIn(frame: Frame, look?: (moment: string) => Promise<unknown>): Promise<Frame> {
   const run = async (button: string, outcome: string, moment: string): Promise<void> => {
     await press(frame, button);
     await frame.locator(`.challenge-${outcome}`).waitFor();
@@ -75,7 +65,7 @@ export async function playFlashSaleIn(
     await look?.(moment);
     if (outcome === 'held') await press(frame, 'Move on');
   };
-  await handInDesign(frame, inStage);
+  await handInDesign(frame);
   await look?.('walk-through');
   await press(frame, 'Yes, go on');
   await frame.getByRole('textbox', { name: 'How many servers' }).fill('27');
