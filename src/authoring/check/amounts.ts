@@ -2,7 +2,7 @@
 import type { MechanismId } from '../../shared/contract/design/challenge.ts';
 import { Binding } from '../../design/checks/challenges/binding.ts';
 import type { ChallengeInput } from '../../design/checks/challenges/challenge.ts';
-import { MECHANISMS } from '../../design/checks/mechanisms.ts';
+import { MECHANISMS } from '../../design/checks/challenges/mechanisms/registry.ts';
 
 export interface DesignAmount {
   readonly kind: MechanismId | 'ttl';

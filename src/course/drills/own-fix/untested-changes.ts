@@ -14,7 +14,7 @@ import {
   tellUntested,
   type Untested,
 } from '../../../design/checks/challenges/untested.ts';
-import { MECHANISMS, tellUse } from '../../../design/checks/mechanisms.ts';
+import { MECHANISMS, tellUse } from '../../../design/checks/challenges/mechanisms/registry.ts';
 import { askAboutProduct } from '../../../design/checks/unusual-boxes.ts';
 import { readLabel, relabel } from '../../../design/drawing/editing/field-edits.ts';
 import type { Component } from '../../../design/drawing/model/model.ts';

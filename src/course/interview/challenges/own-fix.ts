@@ -1,5 +1,5 @@
 /** Says what a candidate changed between two runs of a trial. */
-import { MECHANISMS } from '../../../design/checks/mechanisms.ts';
+import { MECHANISMS } from '../../../design/checks/challenges/mechanisms/registry.ts';
 import { findFlowBlocks } from '../../../design/drawing/reading/flow-blocks.ts';
 import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { codeOf } from '../../../design/flow/flow-text.ts';

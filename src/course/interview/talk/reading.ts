@@ -2,7 +2,7 @@
 import { AS_DRAWN, type Approach, type ChallengeSetup } from '../../../shared/contract/design/challenge.ts';
 import type { Quoted } from '../../../shared/contract/course/questions.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { MECHANISMS } from '../../../design/checks/mechanisms.ts';
+import { MECHANISMS } from '../../../design/checks/challenges/mechanisms/registry.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { buildPlacement } from '../../../design/checks/challenges/race-placement.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';

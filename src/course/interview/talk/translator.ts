@@ -3,7 +3,7 @@
  * brief, promise, result or instruction of the interviewer's, so it doesn't know what a right answer would be.
  */
 import { MECHANISM_IDS } from '../../../shared/contract/design/challenge.ts';
-import { MECHANISMS } from '../../../design/checks/mechanisms.ts';
+import { MECHANISMS } from '../../../design/checks/challenges/mechanisms/registry.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { quoted } from '../material.ts';
 import { listDoubtful, tellBoard } from './board.ts';

@@ -3,14 +3,15 @@ import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { about, duration } from '../../report/words.ts';
-import { MECHANISMS } from '../mechanisms.ts';
-import { drawnConcurrency, type Binding } from './binding.ts';
+import type { Binding } from './binding.ts';
 import type { Target, Traffic } from './challenge.ts';
 import { cachesOn, demandAt, workAt } from './demand.ts';
 import { describeGoal } from './goal-words.ts';
 import { limitOn, type Cause, type Measurement } from './goals.ts';
+import type { Use } from './mechanisms/mechanism.ts';
+import { isTimeLimit, MECHANISMS, reorders } from './mechanisms/registry.ts';
 import { isServerless } from './roles.ts';
-import { chainTo, type Route, type Stop } from './routes.ts';
+import { chainTo, drawnConcurrency, type Route, type Stop } from './routes.ts';
 import { drawnShedding } from './shedding.ts';
 
 /** Misses that make a run pointless, because the design doesn't do its job even when it's fast. */
@@ -76,7 +77,7 @@ function isThrottled(binding: Binding, box: Component, { stops }: Route): boolea
 function isSizedFor(binding: Binding, box: Component, route: Route): boolean {
   const { seconds, hot } = route.traffic;
   const isStated = seconds !== undefined || (limitOn(binding, route) < Infinity && hot === undefined);
-  const hasPriority = binding.uses.some(({ mechanism }) => MECHANISMS[mechanism].standsInFor === 'rate-limit');
+  const hasPriority = binding.uses.some(reorders);
   return isStated && !hasPriority && binding.targetsAt(box).some(({ sized }) => sized) && isCalculable(binding, box);
 }
 
@@ -121,9 +122,9 @@ export function isHeldBack(binding: Binding, box: Component): boolean {
  * mustn't hide that the box is overloaded.
  */
 function isGuarded(binding: Binding, box: Component): boolean {
-  const isRoutine = box !== binding.struck && binding.isAsDrawn('timeout', box);
-  const guards = binding.uses.filter((use) => use.box === box && MECHANISMS[use.mechanism].sheds);
-  return guards.some(({ mechanism }) => mechanism !== 'timeout' || !isRoutine) || hasFullQueue(binding, box);
+  const isRoutine = (use: Use): boolean => isTimeLimit(use) && box !== binding.struck && binding.isAsDrawn(use);
+  const guards = binding.usesAt(box).filter(({ mechanism }) => MECHANISMS[mechanism].sheds);
+  return !guards.every(isRoutine) || hasFullQueue(binding, box);
 }
 
 /**

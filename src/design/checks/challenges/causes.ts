@@ -5,10 +5,10 @@ import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { SATURATED, type Trial } from '../../report/trial.ts';
 import { about, duration } from '../../report/words.ts';
-import { MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
 import { ceilingOf, heatOf, findOverloads, tellLimit, utilizationOf } from './calculated.ts';
 import type { Gauge, Gauges } from './gauges.ts';
+import { isConcurrencyLimit, isTimeLimit, MECHANISMS } from './mechanisms/registry.ts';
 import { findLimitingBulkhead } from './uses.ts';
 import { leastRateOf, type Cause, type Reading } from './goals.ts';
 import { findLoss } from './loss.ts';
@@ -163,14 +163,14 @@ function fullQueuesOn(binding: Binding, gauges: Gauges, routes: readonly Route[]
 
 function unusedFallback({ uses, struck }: Binding): readonly Cause[] {
   const guards = uses.flatMap(({ mechanism, box }) => (box === struck ? MECHANISMS[mechanism] : []));
-  const isUnused = guards.some(({ standsInForBox }) => standsInForBox) && !guards.some(({ sheds }) => sheds);
+  const isUnused = guards.some(({ answersInstead }) => answersInstead) && !guards.some(({ sheds }) => sheds);
   return isUnused ? [{ box: struck!, sentence: 'The calls had no timeout, so the fallback never started.' }] : [];
 }
 
 /** A timeout on the box in trouble can be longer than users may wait, or shorter than its calls now take. */
 function timeoutsOn(binding: Binding, slow: readonly Route[], starved: readonly Route[]): readonly Cause[] {
   const { uses, struck, numbers, incidentTime } = binding;
-  const use = uses.find(({ mechanism, box }) => mechanism === 'timeout' && box === struck);
+  const use = uses.find((each) => isTimeLimit(each) && each.box === struck);
   if (!use || use.value >= incidentTime * SECOND) return [];
   const { box, value } = use;
   const waits = ({ traffic, stops }: Route): boolean =>
@@ -207,9 +207,9 @@ function lowLimitsOn(binding: Binding, { traffic, stops }: Route, isSlow: boolea
  */
 function bulkheadsOn(binding: Binding, routes: readonly Route[]): readonly Cause[] {
   const boxes = binding.struck ? [] : boxesOn(binding, routes);
-  return binding.uses.flatMap(({ mechanism, box, value }) => {
+  return binding.uses.filter(isConcurrencyLimit).flatMap(({ box, value }) => {
     const sentence = `The bulkhead allowed only ${formatNumber(value)} calls to ${box.name} at a time, and rejected the rest.`;
-    return mechanism === 'bulkhead' && boxes.includes(box) ? { box, sentence, label: 'behind a bulkhead' } : [];
+    return boxes.includes(box) ? { box, sentence, label: 'behind a bulkhead' } : [];
   });
 }
 

@@ -171,14 +171,17 @@ export interface Target {
   readonly sized?: boolean;
   /** Hard bounds on utilization, outside of which the challenge breaks. */
   readonly utilization?: { readonly atLeast?: Amount; readonly below?: Amount };
-  readonly allows: {
-    readonly servers?: Amount;
-    readonly split?: Amount;
-    readonly batch?: Amount;
-    /** Whether a fallback is allowed. A need says what has to be drawn to fall back to. */
-    readonly fallback?: boolean | Need;
-    readonly priority?: boolean;
-  };
+  readonly allows: Allowance;
+}
+
+/** How much an author allows at a box of the mechanisms that cost money or change the answers. */
+export interface Allowance<Value = Amount> {
+  readonly servers?: Value;
+  readonly split?: Value;
+  readonly batch?: Value;
+  /** Whether a fallback is allowed. A need says what has to be drawn to fall back to. */
+  readonly fallback?: boolean | Need;
+  readonly priority?: boolean;
 }
 
 /** The limits of a box. What is left out has no limit. */

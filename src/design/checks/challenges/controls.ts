@@ -8,9 +8,10 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import type { Value } from '../../drawing/reading/values.ts';
 import { SETTINGS, type SettingName } from '../../run/settings.ts';
-import { idOfUse, MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
 import { managedFailoverOf } from './failover.ts';
+import { idOfUse, type Use } from './mechanisms/mechanism.ts';
+import { MECHANISMS } from './mechanisms/registry.ts';
 import { canBeSynchronous, REPLICATION_QUESTION } from './questions.ts';
 import { drawnRetries, RETRY_SETTINGS } from './retries.ts';
 import { sheddingSettingsOf } from './shedding.ts';
@@ -108,9 +109,13 @@ function settingOfMechanism(
   const use = binding.usesAt(box, caller).find((each) => each.mechanism === mechanism);
   const fact = idOfUse(mechanism, box.id);
   if (SETTINGS[name].unit === 'switch') return [{ name, fact, value: (use !== undefined) !== isInverse }];
-  // The run's count of servers includes the drawn replicas, which have a field of their own.
-  if (mechanism === 'servers' && binding.isAsDrawn(mechanism, box)) return [{ name, fact }];
+  if (use && includesReplicas(binding, use)) return [{ name, fact }];
   return [{ ...orUnset(name, use?.value), fact }];
+}
+
+/** The run multiplies a drawn count of servers by the drawn replicas, which have a field of their own. */
+function includesReplicas(binding: Binding, use: Use): boolean {
+  return MECHANISMS[use.mechanism].setting === 'servers' && binding.isAsDrawn(use);
 }
 
 /** A consumer without a stated capacity is limited by its servers times their concurrency, once one of them is drawn. */
@@ -123,7 +128,8 @@ function settingsOfConsumer(binding: Binding, box: Component): readonly Setting[
 }
 
 function settingsOfReplicas(binding: Binding, box: Component): readonly Setting[] {
-  const addsCapacity = binding.capacityOf(box).keyRate !== undefined || binding.isAsDrawn('servers', box);
+  const addsCapacity =
+    binding.capacityOf(box).keyRate !== undefined || binding.usesAt(box).some((use) => includesReplicas(binding, use));
   if (!addsCapacity || !binding.canReadReplicasOf(box)) return [];
   const { replicas = 0, replicaReads = true } = box.drawnSettings;
   return [orUnset('replicas', replicas), ...(replicas > 0 ? [orUnset('replicaReads', replicaReads)] : [])];

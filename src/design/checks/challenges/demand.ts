@@ -1,15 +1,18 @@
 /** What a challenge's operations ask of each box, after caches and mechanisms. */
 import type { Component } from '../../drawing/model/model.ts';
-import type { Effect } from '../mechanisms.ts';
 import type { Traffic } from './challenge.ts';
 import type { Layout } from './layout.ts';
 import { isCacheFor, isSideCache } from './caches.ts';
+import type { Effect } from './mechanisms/mechanism.ts';
 import { chainTo, mayCopyLocally, type Route, type Stop } from './routes.ts';
 
-/** A layout with its mechanisms. */
-interface Binding extends Pick<Layout, 'numbers' | 'routes' | 'targetsAt'> {
-  readonly ttls: ReadonlyMap<Component, number>;
+/** The part of a binding that shows where the caches are. It's known before we ask for their TTLs. */
+interface Effects extends Pick<Layout, 'targetsAt'> {
   effectAt(box: Component, traffic?: Traffic): Effect;
+}
+
+interface Binding extends Effects, Pick<Layout, 'numbers' | 'routes'> {
+  readonly ttls: ReadonlyMap<Component, number>;
 }
 
 export interface Arrivals {
@@ -75,7 +78,7 @@ export function unlimitedRateAt(binding: Binding, stop: Stop, route: Route): num
 }
 
 /** The boxes that keep a copy of what an operation reads, in the order of its path. */
-export function cachesOn(binding: Binding, route: Route): readonly Component[] {
+export function cachesOn(binding: Effects, route: Route): readonly Component[] {
   const isCache = (stop: Stop): boolean => isSharedCache(binding, stop, route) || hasCopy(binding, stop, route);
   return route.stops.filter(isCache).map(({ box }) => box);
 }
@@ -100,10 +103,10 @@ export function missRateBefore(binding: Binding, stop: Stop, route: Route): numb
   return Math.min(1, Math.max(1 - numbers.of(traffic.hitRate!), refreshes / numbers.of(traffic.rate)));
 }
 
-function isSharedCache(binding: Binding, { box }: Stop, { traffic }: Route): boolean {
+function isSharedCache(binding: Effects, { box }: Stop, { traffic }: Route): boolean {
   return isCacheFor(traffic, box) && binding.targetsAt(box).length === 0;
 }
 
-function hasCopy(binding: Binding, { box }: Stop, route: Route): boolean {
+function hasCopy(binding: Effects, { box }: Stop, route: Route): boolean {
   return mayCopyLocally(route) && binding.effectAt(box, route.traffic).keepsCopy === true;
 }

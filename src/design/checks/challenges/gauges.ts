@@ -6,6 +6,7 @@ import type { Part } from '../../run/part.ts';
 import type { Binding } from './binding.ts';
 import { throughputOf } from './calculated.ts';
 import { arrivalsOf, demandAt, workAt } from './demand.ts';
+import { isConcurrencyLimit } from './mechanisms/registry.ts';
 import { chainTo, type Route } from './routes.ts';
 import { smoothSeries } from './sampling.ts';
 import { spikeOf, type PlacedSpike } from './spike.ts';
@@ -100,9 +101,7 @@ export class Gauges {
     const slots = this.routesTo(box).map(({ traffic, stops }) => {
       const stop = stops.find((each) => each.box === box)!;
       const way = chainTo(stop).filter(({ buffer }) => buffer === stop.buffer);
-      const bulkheads = way
-        .flatMap((each) => this.binding.usesOn(each, traffic))
-        .filter(({ mechanism }) => mechanism === 'bulkhead');
+      const bulkheads = way.flatMap((each) => this.binding.usesOn(each, traffic)).filter(isConcurrencyLimit);
       return Math.min(...bulkheads.map(({ value }) => value));
     });
     return Math.min(sum(pools), slots.length > 0 ? sum(slots) : Infinity);

@@ -1,24 +1,21 @@
 /** Puts a challenge on a drawing: names its boxes, finds its routes, and settles their capacities. */
-import type { ChallengeQuestion, MechanismId, Unmodeled } from '../../../shared/contract/design/challenge.ts';
-import { affirms } from '../../drawing/model/mentions.ts';
+import type { ChallengeQuestion, Unmodeled } from '../../../shared/contract/design/challenge.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import { readAsDrawn } from '../../drawing/model/read-model.ts';
 import { cacheRecent } from '../../drawing/reading/recent.ts';
-import { MECHANISMS, type Placement } from '../mechanisms.ts';
-import type { Amount, Capacity, ChallengeInput, Option, RunChallenge, Target, Traffic } from './challenge.ts';
+import type { Allowance, Capacity, ChallengeInput, Option, RunChallenge, Target, Traffic } from './challenge.ts';
 import { failoverTimeOf } from './failover.ts';
 import { isShownAs, findUnmetNeed } from './needs.ts';
 import { Numbers } from './numbers.ts';
 import { mergeTiers, type Tier } from './peers.ts';
-import { explainFixedOrder } from './priority.ts';
 import { Questions, tellReplication, type Replication } from './questions.ts';
 import { isServerless, roleIn } from './roles.ts';
-import { mayCopyLocally, buildRoute, type Route, type Stop } from './routes.ts';
+import { buildRoute, type Route, type Stop } from './routes.ts';
 
-/** The roles of the boxes that run the candidate's code. */
-const CODE_ROLES = ['server', 'gateway', 'client'];
-
-/** A challenge on one drawing, before any mechanism. */
+/**
+ * A challenge on one drawing, before any mechanism. The author only knows targets, such as "the store for orders".
+ * The layout says that this is the candidate's "Orders DB", how requests get there, and what it can take.
+ */
 export class Layout {
   readonly input: ChallengeInput;
   readonly challenge: RunChallenge;
@@ -38,11 +35,12 @@ export class Layout {
   readonly replication: Replication | undefined;
   /** Why the challenge can't run on the boxes that are named, which may still be right. */
   readonly unmodeled: Unmodeled | undefined;
-  /** Why a mechanism gives wrong answers, or lacks the box that it needs. */
-  readonly objections: string[] = [];
-  /** What the candidate stated, what follows from it, and what was capped or left out. */
-  readonly notes: string[] = [];
-  protected readonly asking: Questions;
+  /** The questions about boxes, choices and replication, the drawing's answers to them, and what the answers mean. */
+  readonly asked: {
+    readonly questions: readonly ChallengeQuestion[];
+    readonly drawnAnswers: ReadonlyMap<string, string | undefined>;
+    readonly notes: readonly string[];
+  };
 
   /** @throws UserError if the challenge names a number that it doesn't have */
   constructor(input: ChallengeInput) {
@@ -52,30 +50,28 @@ export class Layout {
     this.challenge = challenge;
     this.model = readModelCached(text);
     this.numbers = new Numbers(challenge, variant);
-    this.asking = new Questions(this.model, approach.answers);
-    this.targets = this.asking.askBoxes(boxes);
-    const chosen = choices.flatMap((choice) => this.asking.askChoice(choice) ?? []);
+    const asking = new Questions(this.model, approach.answers);
+    const notes: string[] = [];
+    this.asked = { questions: asking.asked, drawnAnswers: asking.drawnAnswers, notes };
+    this.targets = asking.askBoxes(boxes);
+    const chosen = choices.flatMap((choice) => asking.askChoice(choice) ?? []);
     this.chosen = chosen;
-    this.unmodeled = this.asking.unmodeled[0];
+    this.unmodeled = asking.unmodeled[0];
     if (this.targets.size < boxes.length) return;
     [this.unmodeled] = boxes.flatMap((target) => findUnmetNeed(this.targets.get(target.id)!, target, chosen) ?? []);
     this.paths = traffic.map((each) => buildRoute(each, traffic, this.targets, this.model, approach));
     if (chosen.length < choices.length) return;
     for (const [index, { label, numbers, means }] of chosen.entries()) {
       this.numbers.define(numbers);
-      this.notes.push(`${choices[index]!.ask} “${label}”. ${this.numbers.fill(means)}`);
+      notes.push(`${choices[index]!.ask} “${label}”. ${this.numbers.fill(means)}`);
     }
     const merged = mergeTiers(this.model, this.targets, this.paths);
     [this.model, this.targets, this.tiers] = [merged.model, merged.targets, merged.tiers];
     this.routes = traffic.map((each) =>
       buildRoute(each, traffic, this.targets, this.model, { ...approach, paths: merged.paths }),
     );
-    if (incident?.fault === 'failover') this.replication = this.asking.askReplication(this.struck!);
-    if (this.replication) this.notes.push(tellReplication(this.replication, this.struck!));
-  }
-
-  get questions(): readonly ChallengeQuestion[] {
-    return this.asking.asked;
+    if (incident?.fault === 'failover') this.replication = asking.askReplication(this.struck!);
+    if (this.replication) notes.push(tellReplication(this.replication, this.struck!));
   }
 
   get stops(): readonly Stop[] {
@@ -99,14 +95,14 @@ export class Layout {
     return fault === 'failover' && meanwhile && this.struck ? failoverTimeOf(this.struck, stated) : stated;
   }
 
+  /** The operation that may wait or be shed, such as a backfill beside checkouts. */
+  get deferrable(): Traffic | undefined {
+    return this.challenge.traffic.find(({ mayWait }) => mayWait);
+  }
+
   /** Whether the challenge has another operation that may wait instead of this one. */
   isUrgent({ mayWait }: Traffic): boolean {
     return !mayWait && this.deferrable !== undefined;
-  }
-
-  /** The name of the only operation that a mechanism applies to. Undefined if it applies to all. */
-  limitedBy(mechanism: MechanismId): string | undefined {
-    return MECHANISMS[mechanism].sparesUrgentWork ? this.deferrable?.name : undefined;
   }
 
   /** The limits of a box. A serverless one has the capacity that the budget pays for, or else any. */
@@ -114,8 +110,8 @@ export class Layout {
     const stated = this.statedCapacityOf(box);
     const { rate, ...others } = stated;
     if (rate === undefined || stated.servers !== undefined || !isServerless(box)) return stated;
-    const budget = this.targetsAt(box).find(({ allows }) => allows.servers !== undefined)?.allows.servers;
-    return budget === undefined ? others : { ...others, servers: 1, rate: rate * this.numbers.of(budget) };
+    const budget = this.allowedAt(box).servers;
+    return budget === undefined ? others : { ...others, servers: 1, rate: rate * budget };
   }
 
   /** Whether a target's limits have their numbers, which an open choice can still decide. */
@@ -153,15 +149,16 @@ export class Layout {
     return this.stops.some((stop) => stop.box === box && !stop.buffer);
   }
 
-  /** Whether work waits at a box for its capacity or its threads. Beyond a quota, it's rejected instead. */
-  hasLine(box: Component): boolean {
-    const { rate, keyRate, concurrency } = this.capacityOf(box);
-    return (rate ?? keyRate ?? concurrency ?? this.threadsAt(box)) !== undefined;
+  /** Whether a box is a user's own device, and not a server that makes calls. */
+  isDevice(box: Component): boolean {
+    return box.role === 'client' && this.targetsAt(box).length === 0;
   }
 
-  /** Whether the challenge lets a box serve urgent work first. */
-  mayReorder(box: Component): boolean {
-    return this.targetsAt(box).find(({ allows }) => allows.priority !== undefined)?.allows.priority ?? true;
+  /** What the challenge allows at a box. If it is the target twice, the first target decides. */
+  allowedAt(box: Component): Allowance<number> {
+    const all = this.targetsAt(box).reduce<Allowance>((first, { allows }) => ({ ...allows, ...first }), {});
+    const { fallback = false, priority = true, ...amounts } = all;
+    return { ...this.numbers.ofEach(amounts), fallback, priority };
   }
 
   getsSpike(box: Component): boolean {
@@ -186,57 +183,7 @@ export class Layout {
     return this.challenge.boxes.filter(({ id }) => this.targets.get(id) === box);
   }
 
-  /** The boxes of a mechanism's kind of place, whether or not it can act there. */
-  placesFor(mechanism: MechanismId): readonly Component[] {
-    const { place } = MECHANISMS[mechanism];
-    // The first is the default: a server for code, and the box in trouble for a guard.
-    if (place === 'code') return CODE_ROLES.flatMap((role) => this.boxes.filter((box) => box.role === role));
-    if (place === 'path') return this.boxes.filter(({ role }) => role !== 'client');
-    const targets = this.boxes.filter((box) => this.targetsAt(box).length > 0);
-    return [...targets.filter((box) => box === this.struck), ...targets.filter((box) => box !== this.struck)];
-  }
-
-  private get deferrable(): Traffic | undefined {
-    return this.challenge.traffic.find(({ mayWait }) => mayWait);
-  }
-
-  protected buildPlacement(box: Component): Placement {
-    const { routes, numbers } = this;
-    const {
-      fallback = false,
-      priority: _,
-      ...amounts
-    } = this.targetsAt(box).reduce<Target['allows']>((first, { allows }) => ({ ...allows, ...first }), {});
-    const sent = routes.filter(({ stops }) => stops.find((stop) => CODE_ROLES.includes(stop.box.role))?.box === box);
-    return {
-      allows: {
-        ...Object.fromEntries(Object.entries<Amount>(amounts).map(([id, most]) => [id, numbers.of(most)])),
-        fallback: Number(fallback !== false),
-      },
-      scalesOut: this.scalesOut(box),
-      isServerless: isServerless(box),
-      isStruck: box === this.struck,
-      isTarget: this.targetsAt(box).length > 0,
-      isAwaited: this.isAwaited(box),
-      hasThreads: (this.threadsAt(box) ?? box.drawnSettings.workers) !== undefined,
-      cannotReorder: explainFixedOrder(this, box),
-      hasDeferrableWork: this.deferrable !== undefined,
-      getsDeferrableWork: this.isForDeferrableWork(box),
-      startsDeferrableWork: routes.some(({ traffic, stops }) => traffic.mayWait && stops[0]?.box === box),
-      mayCopyLocally: routes.some(mayCopyLocally),
-      isDevice: box.role === 'client' && this.targetsAt(box).length === 0,
-      isSender: sent.length > 0,
-      sendsBurst: sent.some(({ traffic }) => traffic.seconds !== undefined),
-    };
-  }
-
-  /** A "Waiting room" that is named for holds has no limit on the payments that pass it. */
-  private isForDeferrableWork(box: Component): boolean {
-    const passing = this.routes.filter(({ stops }) => stops.some((stop) => stop.box === box));
-    const named = passing.filter(({ traffic }) => affirms(box.words.slice(0, 1), traffic.words));
-    return (named.length > 0 ? named : passing).some(({ traffic }) => traffic.mayWait);
-  }
-
+  /** Whether a box has a limit for each server, and the candidate chooses their number. */
   scalesOut(box: Component): boolean {
     const { servers, rate, concurrency } = this.capacityOf(box);
     return servers === undefined && (rate ?? concurrency) !== undefined;

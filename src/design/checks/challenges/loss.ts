@@ -4,6 +4,7 @@ import type { Component } from '../../drawing/model/model.ts';
 import type { Span, Trial } from '../../report/trial.ts';
 import { experienceOf } from '../../run/measurements.ts';
 import type { Binding } from './binding.ts';
+import { isConcurrencyLimit } from './mechanisms/registry.ts';
 import { counterId, type Route, type Stop } from './routes.ts';
 import { drawnShedding } from './shedding.ts';
 
@@ -35,7 +36,7 @@ function findRefuser(binding: Binding, { traffic, stops }: Route): Component | u
   const rate = binding.numbers.of(traffic.rate);
   const refuses = (stop: Stop): boolean =>
     (binding.effectAt(stop.box, traffic).admits ?? Infinity) < rate ||
-    binding.usesOn(stop, traffic).some(({ mechanism }) => mechanism === 'bulkhead');
+    binding.usesOn(stop, traffic).some(isConcurrencyLimit);
   const isQueue = ({ box }: Stop): boolean => stops.some(({ buffer }) => buffer === box);
   return stops.find((stop) => !stop.buffer && !isQueue(stop) && refuses(stop))?.box;
 }

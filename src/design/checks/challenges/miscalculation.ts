@@ -1,6 +1,7 @@
 /** Tells a wrong count or rate from a wrong design, so that a candidate practices the one that they got wrong. */
 import type { Binding } from './binding.ts';
 import { findCalculatedFlaws, hasHotKey, utilizationOf } from './calculated.ts';
+import { MECHANISMS } from './mechanisms/registry.ts';
 
 /**
  * Whether a run broke only because of a number.
@@ -19,7 +20,9 @@ function decisionsOf({ questions, routes, uses }: Binding): string {
   return JSON.stringify([
     questions.flatMap(({ kind, id, answer }) => (kind === 'number' ? [] : [id, answer?.value])),
     routes.map(({ stops }) => stops.map(({ box }) => box.id)),
-    uses.flatMap(({ mechanism, box }) => (mechanism === 'servers' ? [] : `${mechanism} ${box.id}`)).toSorted(),
+    uses
+      .flatMap(({ mechanism, box }) => (MECHANISMS[mechanism].isAlwaysPresent ? [] : `${mechanism} ${box.id}`))
+      .toSorted(),
   ]);
 }
 

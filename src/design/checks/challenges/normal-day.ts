@@ -1,10 +1,11 @@
 /** Whether the guards that contain an incident would also harm users on a day without one. */
 import { SECOND } from '../../../engine/sim/time.ts';
-import { MECHANISMS, type HealthyCalls, type Use } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
 import { ceilingOf } from './calculated.ts';
 import { unlimitedRateAt, workAt } from './demand.ts';
 import type { Cause, Measurement } from './goals.ts';
+import type { HealthyCalls, Use } from './mechanisms/mechanism.ts';
+import { MECHANISMS } from './mechanisms/registry.ts';
 import { chainTo, type Route, type Stop } from './routes.ts';
 
 export function measureGuards(binding: Binding): readonly Measurement[] {
@@ -53,7 +54,7 @@ function findHealthyCalls(
     if (!stop) return [];
     const isQueued = stop.buffer !== undefined || stops.some(({ buffer }) => buffer === box);
     // A queue's pace holds up all that waits in it.
-    const isPaced = isQueued && mechanism === 'rate-limit';
+    const isPaced = isQueued && MECHANISMS[mechanism].limits === 'rate';
     if (!isPaced && !binding.usesOn(stop, traffic).some((use) => use.mechanism === mechanism)) return [];
     const awaited = stops.filter((each) => each.buffer === stop.buffer && chainTo(each).includes(stop));
     const seconds = awaited.reduce((sum, each) => sum + (binding.capacityOf(each.box).seconds ?? 0), 0);

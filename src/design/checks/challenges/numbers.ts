@@ -37,7 +37,11 @@ export class Numbers {
   }
 
   ofCapacity({ unit = 'requests', ...amounts }: Capacity): Capacity<number> {
-    return { unit, ...Object.fromEntries(Object.entries(amounts).map(([name, amount]) => [name, this.of(amount)])) };
+    return { unit, ...this.ofEach(amounts) };
+  }
+
+  ofEach(amounts: Readonly<Record<string, Amount>>): Record<string, number> {
+    return Object.fromEntries(Object.entries(amounts).map(([name, amount]) => [name, this.of(amount)]));
   }
 
   /** The text with a value for each `{name}`. */

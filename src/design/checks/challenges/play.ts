@@ -23,7 +23,7 @@ import type { ChallengeInput } from './challenge.ts';
 import { Gauges } from './gauges.ts';
 import { describeGoal } from './goal-words.ts';
 import { limitOn, measure, type Measurement, type Reading } from './goals.ts';
-import { MECHANISMS } from '../mechanisms.ts';
+import { MECHANISMS } from './mechanisms/registry.ts';
 import { measureGuards } from './normal-day.ts';
 import { applyBackpressure } from './picture/backpressure.ts';
 import { readMetrics } from './picture/metrics.ts';

@@ -7,20 +7,21 @@ import type { Component } from '../../drawing/model/model.ts';
 import { compact, loadText } from '../../report/live/words.ts';
 import { about, duration } from '../../report/words.ts';
 import { KINDS } from '../../run/kinds.ts';
-import { countServers, MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
 import { isHeldByKey, isSaturated } from './causes.ts';
 import { arrivalsOf } from './demand.ts';
 import type { Gauge } from './gauges.ts';
 import type { Reading } from './goals.ts';
 import { landWork } from './landing.ts';
+import { MECHANISMS } from './mechanisms/registry.ts';
 import { findBackedUp } from './picture/backpressure.ts';
 import { qualifyReadings, tellErrors, tellShed } from './picture/errors.ts';
 import { countNodes, drawInteriors } from './picture/interiors.ts';
 import { membersOf, NOTICEABLE, type Metrics, type Run } from './picture/metrics.ts';
+import { countServers } from './roles.ts';
+import { passes } from './routes.ts';
 import { faultAt, ONSET, windowOf } from './timeline.ts';
 import { listFigures } from './verdict/figures.ts';
-import { passes } from './verdict/waiting.ts';
 
 /** More remarks wouldn't fit below a box. The box's details list them all. */
 const MAX_REMARKS = 2;
@@ -210,10 +211,10 @@ function callsTo(
   { binding, gauges }: Run,
 ): readonly string[] {
   const seconds = gauges.of(box);
-  const hasBreaker = binding.uses.some((use) => use.box === box && use.mechanism === 'breaker');
+  const [tripped] = binding.usesAt(box).flatMap(({ mechanism }) => MECHANISMS[mechanism].trippedLabel ?? []);
   // Calls also dwindle when their caller has run out of threads, but only failures open a breaker.
   const hasFailed = seconds.slice(0, at + 1).some((second) => second.timeouts > 0);
-  if (hasBreaker && hasFailed && seconds[at]!.offered < seconds[0]!.offered / 2) return ['breaker open'];
+  if (tripped && hasFailed && seconds[at]!.offered < seconds[0]!.offered / 2) return [tripped];
   if (rate > 0 && timeouts > rate / 2) return ['calls time out'];
   return open >= 1 ? [`${compact(open)} calls open`] : [];
 }
@@ -223,7 +224,7 @@ function callsTo(
  * "Worker x200", whatever count the run has.
  */
 function tellServerCount(box: Component, binding: Binding, boxes: number): readonly string[] {
-  const answered = binding.uses.find((each) => each.mechanism === 'servers' && each.box === box)?.value;
+  const answered = binding.effectAt(box).servers;
   const stated = binding.capacityOf(box).servers ?? 1;
   const count = answered ?? (stated > 1 ? stated : undefined);
   if (count === undefined || count === box.drawnSettings.servers) return [];

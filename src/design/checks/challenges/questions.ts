@@ -1,22 +1,20 @@
 /** The questions of a challenge. Each takes the candidate's answer, or else proposes what the drawing says. */
 import {
   NO_BOX,
-  NO_LIMIT,
   SOMETHING_ELSE,
   type Approach,
   type ChallengeOption,
   type ChallengeQuestion,
-  type MechanismId,
   type Unmodeled,
 } from '../../../shared/contract/design/challenge.ts';
 import type { Role } from '../../../shared/contract/design/conditions.ts';
+import { parseNumber } from '../../../shared/util/quantity.ts';
 import { KINDS, settingsOf } from '../../run/kinds.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { quantityIn } from '../../drawing/reading/quantities.ts';
 import { affirms, splitIntoClauses } from '../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import type { Choice, Option, Target } from './challenge.ts';
-import { idOfUse, parseAmount, secondsIn, unitOf, type Use } from '../mechanisms.ts';
 import { askAboutProduct, isOnlyForwarding, unmodeled } from '../unusual-boxes.ts';
 import { findEligibleBoxes, meets } from './needs.ts';
 import { findPeers } from './peers.ts';
@@ -102,6 +100,12 @@ export function optionsFor(usual: readonly Component[], model: DesignModel): rea
   return [...new Set([...usual, ...model.components.values()])].map((box) => optionFor(box, model));
 }
 
+/** A time such as "5", "5 s" or "200 ms", in seconds. */
+export function secondsIn(typed: string): number | undefined {
+  const quantity = quantityIn(typed);
+  return quantity?.unit === 'duration' ? quantity.amount / SECOND : (parseNumber(typed) ?? undefined);
+}
+
 export class Questions {
   readonly asked: ChallengeQuestion[] = [];
   /** The notes about answers that name a box which can't run in that role. */
@@ -114,10 +118,6 @@ export class Questions {
   constructor(model: DesignModel, answers: Approach['answers']) {
     this.model = model;
     this.answers = new Map(Object.entries(answers));
-  }
-
-  hasAnswerFor(mechanism: MechanismId, box: Component): boolean {
-    return this.answers.has(idOfUse(mechanism, box.id));
   }
 
   /** The boxes that are named, by the id of their target. */
@@ -191,48 +191,30 @@ export class Questions {
   askTtl(box: Component): number | undefined {
     const id = `ttl ${box.id}`;
     this.drawnAnswers.set(id, drawnTtl(box, this.model));
-    const typed = this.answers.get(id) ?? this.drawnAnswers.get(id) ?? '';
-    const seconds = secondsIn(typed) ?? 0;
-    const text = `For how long does ${box.name} keep its copy?`;
-    this.askNumber({ id, text, unit: 'seconds' }, seconds > 0 ? typed : undefined);
-    return seconds > 0 ? seconds : undefined;
+    const question = { id, text: `For how long does ${box.name} keep its copy?`, unit: 'seconds' };
+    const isValid = (typed: string): boolean => (secondsIn(typed) ?? 0) > 0;
+    const typed = this.askNumber(question, isValid, this.drawnAnswers.get(id), 'drawing');
+    return isValid(typed) ? secondsIn(typed) : undefined;
   }
 
-  /** Asks for the number of a mechanism. Empty while it is open, and for "none". */
-  askAmount(mechanism: MechanismId, box: Component, text: string, proposal?: Answer): readonly Use[] {
-    const id = idOfUse(mechanism, box.id);
-    const typed = this.answers.get(id) ?? proposal?.value ?? '';
-    const value = parseAmount(mechanism, typed);
-    const isNone = mechanism !== 'servers' && typed.trim().toLowerCase() === NO_LIMIT;
-    const question = { id, text, unit: unitOf(mechanism, box)! };
-    this.askNumber(question, value !== undefined || isNone ? typed : undefined, proposal?.source);
-    return value === undefined ? [] : [{ mechanism, box, value }];
-  }
-
-  private askNumber(
+  /** Returns what was typed, or else the proposal. The question stays open unless that is valid. */
+  askNumber(
     question: { id: string; text: string; unit: string },
-    value: string | undefined,
-    proposedBy: Answer['source'] = 'drawing',
-  ): void {
-    if (this.asked.some(({ id }) => id === question.id)) return;
+    isValid: (typed: string) => boolean,
+    proposal: string | undefined,
+    proposedBy: Answer['source'],
+  ): string {
+    const value = this.answers.get(question.id) ?? proposal ?? '';
     const source = this.answers.has(question.id) ? 'candidate' : proposedBy;
-    this.asked.push({
-      ...question,
-      kind: 'number',
-      options: [],
-      ...(value !== undefined && { answer: { value, source } }),
-    });
+    this.asked.push({ ...question, kind: 'number', options: [], ...(isValid(value) && { answer: { value, source } }) });
+    return value;
   }
 
-  private ask(
-    question: ChallengeQuestion,
-    proposed: string | undefined,
-    proposedBy: Answer['source'] = 'drawing',
-  ): string | undefined {
+  private ask(question: ChallengeQuestion, proposed: string | undefined): string | undefined {
     const offered = (answer: string | undefined) => question.options.find(({ id }) => id === answer)?.id;
     const given = offered(this.answers.get(question.id));
     const value = given ?? offered(proposed);
-    const source = given === undefined ? proposedBy : 'candidate';
+    const source = given === undefined ? 'drawing' : 'candidate';
     this.asked.push(value === undefined ? question : { ...question, answer: { value, source } });
     return value;
   }

@@ -3,10 +3,10 @@ import type { Approach } from '../../../shared/contract/design/challenge.ts';
 import { findField, type FieldRef } from '../../../shared/contract/design/fields.ts';
 import { findNumber, withFieldValue } from '../../drawing/editing/field-edits.ts';
 import { outOfRange } from '../../drawing/reading/values.ts';
-import { idOfUse } from '../mechanisms.ts';
 import { Binding } from './binding.ts';
 import type { ChallengeInput } from './challenge.ts';
 import { listControls } from './controls.ts';
+import { idOfUse } from './mechanisms/mechanism.ts';
 
 /**
  * Takes back the answers and mechanisms that an edit of the drawing has overruled.

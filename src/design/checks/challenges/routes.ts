@@ -93,6 +93,16 @@ export function chainTo(stop: Stop): readonly Stop[] {
   return stop.caller ? [...chainTo(stop.caller), stop] : [stop];
 }
 
+export function passes({ stops }: Route, box: Component): boolean {
+  return stops.some((stop) => stop.box === box);
+}
+
+/** How many messages a consumer works on at a time, if the drawing says so. */
+export function drawnConcurrency({ box: { role, drawnSettings }, buffer }: Stop): number | undefined {
+  const { servers = 1, workers } = drawnSettings;
+  return buffer && role === 'server' && workers !== undefined ? servers * workers : undefined;
+}
+
 /** Whether an in-process cache may answer an operation. */
 export function mayCopyLocally({ traffic: { hitRate, cachedBy } }: Route): boolean {
   return hitRate !== undefined && (cachedBy?.includes('local copy') ?? true);

@@ -15,8 +15,9 @@ import { Binding } from './binding.ts';
 import { isVaried, type ChallengeInput, type Operation, type Target } from './challenge.ts';
 import { tellGoals } from './goals.ts';
 import { describeLimits } from './limits.ts';
-import { MECHANISMS, parseAmount, unitOf } from '../mechanisms.ts';
+import { isTimeLimit, MECHANISMS, parseAmount, unitOf } from './mechanisms/registry.ts';
 import { tellTier } from './peers.ts';
+import { canAct, limitedBy, placesFor } from './placement.ts';
 import { optionFor } from './questions.ts';
 import { tellRetries } from './retries.ts';
 import { pathOf, type Route } from './routes.ts';
@@ -29,9 +30,7 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
   const binding = new Binding(input);
   const { challenge, numbers, questions, paths, routes, unmodeled } = binding;
   // The sentence about a call's retries has its drawn timeout already.
-  const uses = binding.uses.filter(
-    ({ mechanism, box }) => !(challenge.callersRetry && mechanism === 'timeout' && binding.isAsDrawn(mechanism, box)),
-  );
+  const uses = binding.uses.filter((use) => !(challenge.callersRetry && isTimeLimit(use) && binding.isAsDrawn(use)));
   const isPlayable = !unmodeled && !questions.some(isBoxless);
   const obstacle = obstacleIn(binding, input.approach) ?? (isPlayable ? obstacleOfQuestions(questions) : undefined);
   const preface = challenge.kind === 'load' && isVaried(challenge, input.variant) ? 'Let’s change the numbers. ' : '';
@@ -54,7 +53,7 @@ export function setUpChallenge(input: ChallengeInput): ChallengeSetup {
       ...tellReadReplicas(binding),
       ...(uses.length === 0 ? [] : [`The design has ${listed(uses.map((use) => tellUseIn(binding, use)))}.`]),
     ],
-    mechanisms: offersIn(binding, (id, box) => binding.canAct(id, box)),
+    mechanisms: offersIn(binding, (mechanism, box) => canAct(binding, { mechanism, box })),
     sayable: offersIn(binding, () => true),
     ...(binding.misplaced.length > 0 && { misplaced: binding.misplaced }),
     ...(obstacle !== undefined && { obstacle }),
@@ -72,7 +71,7 @@ export function obstacleIn(binding: Binding, { mechanisms }: Approach): string |
   if (obstacle !== undefined) return obstacle;
   const vague = mechanisms.find(
     ({ mechanism, box, value = '' }) =>
-      binding.placesFor(mechanism).some((place) => place.id === box && binding.canAct(mechanism, place)) &&
+      binding.boxes.some((each) => each.id === box && canAct(binding, { mechanism, box: each })) &&
       parseAmount(mechanism, value) === undefined,
   );
   return (
@@ -107,12 +106,12 @@ function offersIn(
   isOffered: (id: MechanismId, box: Component) => boolean,
 ): readonly MechanismOffer[] {
   return MECHANISM_IDS.flatMap((id) => {
-    const { label, where } = MECHANISMS[id];
-    const places = binding.placesFor(id).filter((box) => isOffered(id, box));
+    const { label, where, estimate } = MECHANISMS[id];
+    const places = placesFor(binding, id).filter((box) => isOffered(id, box));
     const boxes = places.map((box) => optionFor(box, binding.model));
     const unit = places.length === 1 ? unitOf(id, places[0]!) : MECHANISMS[id].unit;
-    const operation = binding.limitedBy(id);
-    const value = binding.estimateFor(id);
+    const operation = limitedBy(binding, id);
+    const value = estimate?.(binding)?.toString();
     const details = {
       ...(unit !== undefined && { unit }),
       ...(operation !== undefined && { operation }),

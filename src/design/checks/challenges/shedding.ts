@@ -2,8 +2,8 @@
 import { counted, formatNumber } from '../../../shared/util/numbers.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import type { Settings } from '../../run/settings.ts';
-import { countServers } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
+import { countServers } from './roles.ts';
 
 type Shedding = Partial<Pick<Settings, 'queueLimit' | 'deadlines'>>;
 

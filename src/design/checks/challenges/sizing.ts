@@ -3,11 +3,11 @@ import type { Sizing } from '../../../shared/contract/design/challenge.ts';
 import { formatNumber, percent } from '../../../shared/util/numbers.ts';
 import type { Component } from '../../drawing/model/model.ts';
 import { about } from '../../report/words.ts';
-import { countServers } from '../mechanisms.ts';
 import { tellLateness } from './arithmetic.ts';
 import type { Binding } from './binding.ts';
 import { ceilingOf, hasHotKey, isCalculable } from './calculated.ts';
 import { demandAt } from './demand.ts';
+import { countServers } from './roles.ts';
 
 const ZONES = 3;
 /** Multiples of the smallest fleet that carries the load. Sizing for 50% utilization without one zone takes three. */

@@ -7,17 +7,18 @@ import type { Kind } from '../../run/kinds.ts';
 import { SETTINGS, type Settings } from '../../run/settings.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { Component } from '../../drawing/model/model.ts';
-import { MECHANISMS, settingsFor } from '../mechanisms.ts';
-import { drawnConcurrency, type Binding } from './binding.ts';
+import type { Binding } from './binding.ts';
 import { isCacheFor } from './caches.ts';
 import type { Traffic } from './challenge.ts';
 import { arrivalsOf, missRateBefore, workAt } from './demand.ts';
-import { servesUrgentFirst } from './priority.ts';
+import { settingsFor } from './effects.ts';
+import { isConcurrencyLimit, isTimeLimit, MECHANISMS, reorders } from './mechanisms/registry.ts';
 import { drawnRetries } from './retries.ts';
 import { roleIn } from './roles.ts';
-import { chainTo, counterId, type Hop, type Route, type Stop } from './routes.ts';
+import { chainTo, counterId, drawnConcurrency, type Hop, type Route, type Stop } from './routes.ts';
 import { drawnShedding } from './shedding.ts';
 import { hasSteadyState, patienceOf } from './timeline.ts';
+import { servesUrgentFirst } from './uses.ts';
 
 type Call = RequestKind['way'][number];
 /** One arrow of a call, which may pass hidden boxes such as a limiter. */
@@ -93,9 +94,7 @@ export class Testbed {
     const { keyRate } = this.binding.capacityOf(box);
     const kind = this.kindOf(box);
     const limits = { ...this.unlimited(kind), ...this.threadsOf(box), ...this.limitsOf(box), ...this.standbyOf(box) };
-    const uses = this.binding
-      .usesAt(box)
-      .filter(({ mechanism }) => MECHANISMS[mechanism].place !== 'call' && mechanism !== 'priority');
+    const uses = this.binding.usesAt(box).filter((use) => MECHANISMS[use.mechanism].place !== 'call' && !reorders(use));
     // A bounded line with priority makes room for urgent work by rejecting the rest.
     const choosesWhatToShed =
       servesUrgentFirst(this.binding, box) && drawnShedding(this.binding, box).queueLimit !== undefined;
@@ -214,7 +213,7 @@ export class Testbed {
     const hasQuota = binding.boxes.some((box) => binding.capacityOf(box).quota !== undefined);
     const slowest = incident?.fault === 'slow' ? binding.incidentTime : this.slowestCall;
     // A message that came back before the candidate's own timeout would never get to their fallback.
-    const timeouts = binding.uses.flatMap(({ mechanism, value }) => (mechanism === 'timeout' ? value + SECOND : []));
+    const timeouts = binding.uses.filter(isTimeLimit).map(({ value }) => value + SECOND);
     return incident || hasQuota ? Math.min(NEVER, Math.max(REDELIVERY + 3 * slowest * SECOND, ...timeouts)) : NEVER;
   }
 
@@ -294,7 +293,7 @@ export class Testbed {
   /** A bulkhead guards a whole arrow. To spare the urgent calls on that arrow, the other calls get their own. */
   private addBulkhead({ box, caller, buffer }: Stop, { traffic }: Route): readonly string[] {
     const { binding } = this;
-    const hasBulkhead = binding.usesAt(box, caller?.box).some(({ mechanism }) => mechanism === 'bulkhead');
+    const hasBulkhead = binding.usesAt(box, caller?.box).some(isConcurrencyLimit);
     const isShared = binding.routes
       .filter((route) => binding.isUrgent(route.traffic))
       .some(({ stops }) => stops.some((stop) => stop.box === box && stop.caller?.box === caller?.box));

@@ -8,10 +8,10 @@ import { SECOND } from '../../../engine/sim/time.ts';
 import { holdsData, type Component } from '../../drawing/model/model.ts';
 import type { Value } from '../../drawing/reading/values.ts';
 import { CALL_SETTINGS, SETTINGS, type SettingName, type Settings } from '../../run/settings.ts';
-import { MECHANISMS } from '../mechanisms.ts';
 import type { Binding } from './binding.ts';
 import { callsOf, listControls, readsDottedArrows, type Call, type Control } from './controls.ts';
 import { tellGivenAt } from './limits.ts';
+import { MECHANISMS } from './mechanisms/registry.ts';
 
 export interface Untested {
   /** What wasn't tested, as a noun phrase such as "the hit rate". Only the author's own words are in quotes. */

@@ -5,10 +5,10 @@
 import type { Component } from '../../../drawing/model/model.ts';
 import { demandAt } from '../demand.ts';
 import type { Gauge } from '../gauges.ts';
-import { servesUrgentFirst } from '../priority.ts';
 import { chainTo, type Route, type Stop } from '../routes.ts';
 import { faultAt } from '../timeline.ts';
 import type { Metrics, Run } from './metrics.ts';
+import { servesUrgentFirst } from '../uses.ts';
 
 /** Where an operation's requests wait for a box. */
 interface Line {

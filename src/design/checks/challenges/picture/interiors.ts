@@ -9,6 +9,7 @@ import { isHeldByKey } from '../causes.ts';
 import { demandAt } from '../demand.ts';
 import { failoverKindOf } from '../failover.ts';
 import type { Gauge } from '../gauges.ts';
+import { reorders } from '../mechanisms/registry.ts';
 import { spikeOf } from '../spike.ts';
 import { faultAt, ONSET } from '../timeline.ts';
 import { waitsForPool } from './backpressure.ts';
@@ -153,7 +154,7 @@ function tellTrend(seconds: readonly Gauge[], at: number): string {
 function findUrgentShare(queue: Component, binding: Binding): { name: string; share: number } | undefined {
   const queued = binding.routes.filter(({ stops }) => stops.some(({ buffer }) => buffer === queue));
   const urgent = queued.find(({ traffic }) => binding.isUrgent(traffic));
-  if (!urgent || queued.length < 2 || binding.uses.some(({ mechanism }) => mechanism === 'priority')) return undefined;
+  if (!urgent || queued.length < 2 || binding.uses.some(reorders)) return undefined;
   const total = queued.reduce((sum, { traffic }) => sum + binding.numbers.of(traffic.rate), 0);
   return { name: urgent.traffic.name, share: binding.numbers.of(urgent.traffic.rate) / total };
 }

@@ -6,6 +6,7 @@ import type { Binding } from '../binding.ts';
 import { demandAt } from '../demand.ts';
 import type { Gauge, Gauges } from '../gauges.ts';
 import type { Cause, Reading } from '../goals.ts';
+import { isConcurrencyLimit } from '../mechanisms/registry.ts';
 import type { Route } from '../routes.ts';
 import type { Testbed } from '../testbed.ts';
 
@@ -45,7 +46,7 @@ export function readMetrics(run: Run): Metrics {
  * wait than the calls that are open, and the rest was rejected.
  */
 function readBox(box: Component, { binding, gauges }: Run): readonly Gauge[] {
-  const isGuarded = binding.uses.some((use) => use.box === box && use.mechanism === 'bulkhead');
+  const isGuarded = binding.usesAt(box).some(isConcurrencyLimit);
   if (!isGuarded || box === binding.struck || gauges.countsWork(box)) return gauges.of(box);
   const { load } = demandAt(binding, box);
   return gauges.of(box).map((gauge) => {

@@ -9,12 +9,13 @@ import { ceilingOf, heatOf, keyCeilingOf, tellLimit } from '../calculated.ts';
 import { demandAt, workAt } from '../demand.ts';
 import type { Gauge } from '../gauges.ts';
 import { limitOn, type Cause, type Reading } from '../goals.ts';
+import { reorders } from '../mechanisms/registry.ts';
 import { findBackedUp } from '../picture/backpressure.ts';
 import type { Metrics, Run } from '../picture/metrics.ts';
 import { findFullPool } from '../picture/waves.ts';
-import { nameRoutes, type Route } from '../routes.ts';
+import { nameRoutes, passes, type Route } from '../routes.ts';
 import { drawnShedding } from '../shedding.ts';
-import { findTimeout, passes, tellSeconds } from './waiting.ts';
+import { findTimeout, tellSeconds } from './waiting.ts';
 
 /** A smaller share of retries doesn't explain an overload. */
 const MIN_RETRIES = 0.1;
@@ -55,7 +56,7 @@ function explainBacklog(run: Run, metrics: Metrics, box: Component): readonly st
   const worst = greatest(gauges.of(box).toReversed(), ({ backlog }) => backlog)!;
   const isQueue = binding.stops.some(({ buffer }) => buffer === box);
   const timeout = isQueue ? undefined : findTimeout(binding, box, hurt);
-  const hasPriority = binding.uses.some(({ mechanism }) => mechanism === 'priority');
+  const hasPriority = binding.uses.some(reorders);
   const at = gauges.of(box).indexOf(worst);
   // If only the hot key has a limit, only its requests wait.
   const isKeyOnly = ceilingOf(binding, box) === Infinity && heatOf(binding, box) > 0;
@@ -106,7 +107,7 @@ export function tellCause(run: Run, { box, sentence, hasBacklog }: Cause): strin
     (route) => binding.isUrgent(route.traffic) && passes(route, box),
   );
   const bulk = binding.routes.filter((route) => route.traffic.mayWait && passes(route, box));
-  const hasPriority = binding.uses.some(({ mechanism }) => mechanism === 'priority');
+  const hasPriority = binding.uses.some(reorders);
   if (!hasBacklog || binding.struck || hasPriority || urgent.length === 0 || bulk.length === 0) return sentence;
   const waited = `so ${nameRoutes(urgent)} requests waited behind ${nameRoutes(bulk)} requests.`;
   if (ceilingOf(binding, box) === Infinity && heatOf(binding, box) === 0)

@@ -1,36 +1,24 @@
 /** Says why a run held: what kept an incident from users, and how the busiest box coped with its load. */
-import type { MechanismId } from '../../../../shared/contract/design/challenge.ts';
 import { greatest } from '../../../../shared/util/greatest.ts';
 import { formatNumber, percent } from '../../../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../../../shared/util/text.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { about } from '../../../report/words.ts';
-import { MECHANISMS, tellMechanism, type Use } from '../../mechanisms.ts';
 import type { Binding } from '../binding.ts';
 import { ceilingOf, heatOf, keyCeilingOf, tellLimit } from '../calculated.ts';
 import { isHeldByKey, isSaturated } from '../causes.ts';
 import { demandAt, missRateBefore } from '../demand.ts';
 import type { Gauge } from '../gauges.ts';
+import type { Use } from '../mechanisms/mechanism.ts';
+import { isConcurrencyLimit, isRateLimit, MECHANISMS, tellMechanism } from '../mechanisms/registry.ts';
 import type { Metrics, Run } from '../picture/metrics.ts';
-import { servesUrgentFirst } from '../priority.ts';
 import { drawnRetries } from '../retries.ts';
-import { chainTo, nameRoutes, type Route } from '../routes.ts';
+import { chainTo, nameRoutes, passes, type Route } from '../routes.ts';
 import { drawnShedding } from '../shedding.ts';
 import { spikeOf } from '../spike.ts';
 import { ONSET } from '../timeline.ts';
-import { tellUseIn } from '../uses.ts';
-import { findTimeout, passes, tellSeconds } from './waiting.ts';
-
-/** The mechanisms that change what reaches a box or its hot key. */
-const LOAD_SHAPERS: readonly MechanismId[] = [
-  'split',
-  'batch',
-  'local-copy',
-  'rate-limit',
-  'jitter',
-  'breaker',
-  'bulkhead',
-];
+import { servesUrgentFirst, tellUseIn } from '../uses.ts';
+import { findTimeout, tellSeconds } from './waiting.ts';
 
 export function explainSuccess(run: Run, metrics: Metrics): readonly string[] {
   return [...explainIncident(run, metrics), ...tellSpike(run.binding), ...explainLoad(run, metrics)];
@@ -51,7 +39,7 @@ function explainIncident(run: Run, metrics: Metrics): readonly string[] {
       `The ${nameRoutes(queued)} requests went through ${queues}, so no user had to wait for ${struck.name}.`,
     );
   }
-  if (uses.some(({ mechanism, box }) => box === struck && MECHANISMS[mechanism].standsInForBox)) {
+  if (uses.some(({ mechanism, box }) => box === struck && MECHANISMS[mechanism].answersInstead)) {
     const other = standIn ? model.components.get(standIn.to)!.name : 'the fallback';
     sentences.push(`Whenever a call failed or timed out, ${other} answered instead.`);
   }
@@ -75,12 +63,14 @@ function tellThreads({ binding, gauges }: Run, { boxes }: Metrics): readonly str
   const open = about(Math.max(...boxes.get(struck)!.map((gauge) => gauge.open)));
   if (gauges.threadsAt(caller) === Infinity)
     return [`With non-blocking I/O, ${caller.name} kept up to ${open} calls open without holding a thread.`];
-  const guards = binding.uses.filter(({ mechanism, box }) =>
-    mechanism === 'bulkhead' ? callers.some((stop) => stop.box === box) : box === struck && MECHANISMS[mechanism].sheds,
+  const guards = binding.uses.filter((use) =>
+    isConcurrencyLimit(use)
+      ? callers.some(({ box }) => box === use.box)
+      : use.box === struck && MECHANISMS[use.mechanism].sheds,
   );
   // A timeout that never fires has saved no thread.
   const hasFired = gauges.of(struck).some(({ timeouts }) => timeouts > 0);
-  const active = guards.filter(({ mechanism }) => mechanism === 'bulkhead' || hasFired);
+  const active = guards.filter((use) => isConcurrencyLimit(use) || hasFired);
   const threads = formatNumber(gauges.threadsAt(caller));
   const held = `those calls held at most ${open} of the ${threads} threads of ${caller.name}.`;
   return [active.length > 0 ? `With ${listed(active.map(tellMechanism))}, ${held}` : capitalized(held)];
@@ -128,7 +118,7 @@ export function findPeak({ binding, gauges }: Run, box: Component): Gauge {
   // A token bucket starts full, so the first seconds behind a rate limit aren't typical.
   const isSteady = challenge.traffic.every(({ seconds }) => seconds === undefined);
   const settled = challenge.incident ? ONSET : challenge.seconds / 2;
-  const since = isSteady && uses.some(({ mechanism }) => mechanism === 'rate-limit') ? settled : 0;
+  const since = isSteady && uses.some(isRateLimit) ? settled : 0;
   const typical = gauges.of(box).filter((_, at) => at >= since && !(binding.getsSpike(box) && at === ONSET));
   return greatest(typical, ({ busy }) => busy) ?? gauges.of(box).at(-1)!;
 }
@@ -157,21 +147,17 @@ function tellShortQueue(binding: Binding, box: Component): readonly string[] {
 function listProtections(binding: Binding, box: Component, seconds: readonly Gauge[]): string {
   const { challenge, model, stops, uses } = binding;
   const way = stops.filter((stop) => stop.box === box).flatMap(chainTo);
-  const sent = binding.routes.reduce((sum, { traffic }) => sum + binding.numbers.of(traffic.rate), 0);
-  const isIdle = ({ mechanism, value }: Use): boolean =>
-    !challenge.incident && (mechanism === 'breaker' || (mechanism === 'rate-limit' && value >= sent));
-  const isActive = (use: Use): boolean =>
-    (LOAD_SHAPERS.includes(use.mechanism) || (use.mechanism === 'priority' && !isSaturated(seconds.at(-1)!))) &&
-    !isIdle(use) &&
-    way.some((stop) => stop.box === use.box);
+  const isCredited = (use: Use): boolean =>
+    way.some((stop) => stop.box === use.box) &&
+    MECHANISMS[use.mechanism].isCredited?.(binding, use, isSaturated(seconds.at(-1)!)) === true;
   const calls = challenge.callersRetry
     ? way.flatMap(({ caller, box: callee }) => (caller ? drawnRetries(caller.box, callee, model) : []))
     : [];
   const { queueLimit, deadlines } = drawnShedding(binding, box);
   const hasShed = seconds.some(({ rejected }) => rejected > 0);
   const protections = [
-    ...uses.filter(isActive).map((use) => tellUseIn(binding, use, box)),
-    !uses.some((use) => use.mechanism === 'local-copy' && isActive(use)) && tellHitRate(binding, box),
+    ...uses.filter(isCredited).map((use) => tellUseIn(binding, use, box)),
+    !way.some((stop) => binding.effectAt(stop.box).keepsCopy) && tellHitRate(binding, box),
     calls.some(({ retryBudget }) => retryBudget) && 'a retry budget',
     calls.length > 0 && calls.every(({ retries }) => !retries) && 'no retries',
     hasShed && queueLimit !== undefined && `a queue of at most ${formatNumber(queueLimit)}`,

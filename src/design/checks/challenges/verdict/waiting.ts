@@ -4,8 +4,9 @@ import { greatest } from '../../../../shared/util/greatest.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { duration } from '../../../report/words.ts';
 import type { Binding } from '../binding.ts';
+import { isTimeLimit } from '../mechanisms/registry.ts';
 import { drawnRetries } from '../retries.ts';
-import { chainTo, type Route, type Stop } from '../routes.ts';
+import { chainTo, type Stop } from '../routes.ts';
 import { patienceOf } from '../timeline.ts';
 
 export interface Timeout {
@@ -19,7 +20,7 @@ export function findTimeout(binding: Binding, box: Component, routes = binding.r
   const { challenge, model, numbers } = binding;
   const ofCall = ({ caller, box: callee }: Stop): readonly Timeout[] => {
     if (!caller) return [];
-    const added = binding.usesAt(callee, caller.box).find(({ mechanism }) => mechanism === 'timeout')?.value;
+    const added = binding.usesAt(callee, caller.box).find(isTimeLimit)?.value;
     const timeout = added ?? (challenge.callersRetry ? drawnRetries(caller.box, callee, model).timeout : undefined);
     return timeout === undefined ? [] : [{ caller: caller.box, seconds: timeout / SECOND }];
   };
@@ -34,8 +35,4 @@ export function findTimeout(binding: Binding, box: Component, routes = binding.r
 
 export function tellSeconds(seconds: number): string {
   return duration(seconds * SECOND);
-}
-
-export function passes({ stops }: Route, box: Component): boolean {
-  return stops.some((stop) => stop.box === box);
 }

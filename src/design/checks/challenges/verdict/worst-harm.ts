@@ -6,7 +6,7 @@ import type { Binding } from '../binding.ts';
 import type { Measurement, Reading } from '../goals.ts';
 import type { Run } from '../picture/metrics.ts';
 import { tellCause } from './failure.ts';
-import { passes } from './waiting.ts';
+import { passes } from '../routes.ts';
 
 const IN_TABLE: readonly Reading['kind'][] = ['errors', 'latency', 'done', 'throughput'];
 

@@ -1,0 +1,16 @@
+import { ON_CALLS, type Mechanism } from './mechanism.ts';
+
+export const BREAKER: Mechanism = {
+  ...ON_CALLS,
+  label: 'Circuit breaker',
+  phrase: () => 'a circuit breaker',
+  cost: 'An open breaker also rejects calls that would succeed.',
+  setting: 'breaker',
+  sheds: true,
+  isCredited: ({ challenge }) => challenge.incident !== undefined,
+  explainIdleness: ({ struck }, { box }, { wasCutOff, hasTimedOut }) =>
+    !wasCutOff &&
+    `it never opened${box === struck && !hasTimedOut ? '. It counts failed calls, and none timed out' : ''}`,
+  isRoutine: () => false,
+  trippedLabel: 'breaker open',
+};

@@ -1,0 +1,27 @@
+import { formatNumber } from '../../../../shared/util/numbers.ts';
+import { about } from '../../../report/words.ts';
+import { ON_CALLS, type Mechanism } from './mechanism.ts';
+
+/** The gauges average over a second, so a bulkhead that seems to be less full than this has never rejected a call. */
+const FAR_FROM_FULL = 0.5;
+
+export const BULKHEAD: Mechanism = {
+  ...ON_CALLS,
+  label: 'Bulkhead',
+  phrase: (size) => `a bulkhead of ${formatNumber(size)}`,
+  unit: 'concurrent calls in total',
+  cost: 'Calls beyond the bulkhead fail, even while threads are idle.',
+  setting: 'bulkhead',
+  // By Little's law, each slot lets one call through in the time that a call takes.
+  effect: (size, { isUrgent, callSeconds }) => (callSeconds && !isUrgent ? { admits: size / callSeconds } : {}),
+  limits: 'concurrency',
+  sparesUrgentWork: true,
+  sheds: true,
+  words: ['bulkhead'],
+  isDrawnAsFix: true,
+  objectionTo: (size, { inFlight }) =>
+    size < inFlight && `Your bulkhead also rejects healthy calls: a normal day has ${about(inFlight)} in flight.`,
+  isCredited: () => true,
+  explainIdleness: (_, { value }, { seconds }) =>
+    seconds.every(({ open, rejected }) => open < FAR_FROM_FULL * value && rejected === 0) && 'it was never full',
+};

@@ -1,0 +1,66 @@
+import { affirms } from '../../../drawing/model/mentions.ts';
+import type { Component, Connection } from '../../../drawing/model/model.ts';
+import type { Need } from '../challenge.ts';
+import type { Layout } from '../layout.ts';
+import { isShownAs } from '../needs.ts';
+import { chainTo } from '../routes.ts';
+import { findUse, ON_CALLS, type Consequences, type Mechanism } from './mechanism.ts';
+
+const WORDS = ['fallback', 'falls back', 'fail open', 'fails open'];
+
+export const FALLBACK: Mechanism = {
+  ...ON_CALLS,
+  label: 'Fallback',
+  phrase: () => 'a fallback',
+  cost: 'Users get a degraded answer, from code that rarely runs.',
+  setting: 'fallback',
+  answersInstead: true,
+  consequencesOf,
+  most: (layout, box) => Number(layout.allowedAt(box).fallback !== false),
+  words: WORDS,
+  isImpliedAt: (layout, box) => box === layout.struck && findLabeledArrow(layout) !== undefined,
+  // A second provider may be drawn without a word on when it's used.
+  optionalQuestions(layout, { uses }) {
+    const box = layout.struck;
+    const need = box && !findUse(uses, 'fallback', box) && needAt(layout, box);
+    const other = need && layout.model.components.get(findArrowTo(layout, need)?.to ?? '');
+    return box && other ? [{ box, text: `Does ${other.name} take over when a call to ${box.name} fails?` }] : [];
+  },
+};
+
+/** A fallback to another box needs that box, and an arrow to it from the path. */
+function consequencesOf(layout: Layout, box: Component): Consequences {
+  const [need, isStruck] = [needAt(layout, box), box === layout.struck];
+  if (!need) return isStruck ? { standIn: findLabeledArrow(layout) } : {};
+  const standIn = findArrowTo(layout, need);
+  const other = layout.model.components.get(standIn?.to ?? '');
+  const said = other
+    ? { note: `We assumed that ${other.name} answers what ${box.name} doesn’t.` }
+    : { objection: `A fallback for ${box.name} needs ${need.what}, and no arrow leads from the path to one.` };
+  return { standIn, ...(isStruck && { hasStandIn: true }), ...said };
+}
+
+/** What a box has to fall back to, such as "a second provider". Undefined if any answer will do, or none. */
+function needAt(layout: Layout, box: Component): Need | undefined {
+  const allowed = layout.targetsAt(box)[0]?.allows.fallback;
+  return typeof allowed === 'object' ? allowed : undefined;
+}
+
+/** The arrow from the paths to a box beside them that meets the need. */
+function findArrowTo({ model, boxes }: Layout, need: Need): Connection | undefined {
+  const onPath = new Set(boxes.map(({ id }) => id));
+  return model.connections.find(
+    ({ from, to }) => onPath.has(from) && !onPath.has(to) && isShownAs(model.components.get(to)!, need),
+  );
+}
+
+/** The arrow that a caller of the struck box takes instead, if its label or that of its box says so. */
+function findLabeledArrow({ model, boxes, stops, struck }: Layout): Connection | undefined {
+  const callers = stops.filter(({ box }) => box === struck).flatMap(chainTo);
+  return model.connections.find(
+    ({ from, to, words }) =>
+      callers.some(({ box }) => box.id === from && box !== struck) &&
+      !boxes.some(({ id }) => id === to) &&
+      affirms([...words, ...model.components.get(to)!.words], WORDS),
+  );
+}
