@@ -37,7 +37,7 @@ const ALL_CONTENT = [
 /** Many seeds, exhaustive searches, long runs and inputs at their limits. */
 const LONG_RUNS = [
   'course/progress/synced-copy',
-  'design/checks/{challenges/miscalculation,challenges/play,challenges/playback,paths/judge,paths/properties}',
+  'design/checks/{challenges/calculation/miscalculation,challenges/play,challenges/picture/playback,paths/judge,paths/properties}',
   'design/drawing/import/import',
   'design/flow/{examine,verdicts}',
   'design/flow/engine/{recorded,reduction}',

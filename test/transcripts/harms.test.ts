@@ -4,7 +4,7 @@ import { tabulateGoals } from '../../src/course/interview/challenges/goal-table.
 import { trialOfRace, trialOfRun } from '../../src/course/interview/challenges/trials.ts';
 import { stateVerdict } from '../../src/course/interview/challenges/verdict.ts';
 import { topicsOf } from '../../src/course/practice/syllabus.ts';
-import { Binding } from '../../src/design/checks/challenges/binding.ts';
+import { Binding } from '../../src/design/checks/challenges/binding/binding.ts';
 import { isRunChallenge } from '../../src/design/checks/challenges/challenge.ts';
 import { listGoals } from '../../src/design/checks/challenges/verdict/table.ts';
 import { withFlowEdit } from '../../src/design/flow/flow-edit.ts';

@@ -8,9 +8,9 @@ import {
 } from '../../shared/contract/design/challenge.ts';
 import { shuffled } from '../../shared/util/shuffle.ts';
 import { variantsOf, type ChallengeInput, type RunChallenge } from '../../design/checks/challenges/challenge.ts';
-import { findEligibleBoxes } from '../../design/checks/challenges/needs.ts';
+import { findEligibleBoxes } from '../../design/checks/challenges/layout/needs.ts';
 import { readAsDrawn } from '../../design/drawing/model/read-model.ts';
-import { setUpChallenge } from '../../design/checks/challenges/setup.ts';
+import { setUpChallenge } from '../../design/checks/challenges/setup/setup.ts';
 
 /** A generic design that a candidate could draw for any question. */
 export const STOCK_DRAWING = `flowchart LR

@@ -3,8 +3,8 @@ import { REVIEW_AREAS, type ReviewArea } from '../../shared/contract/interview/s
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { escapeXml } from '../../shared/util/xml.ts';
 import type { Challenge } from '../../design/checks/challenges/challenge.ts';
-import { tellGoals } from '../../design/checks/challenges/goals.ts';
-import { Numbers } from '../../design/checks/challenges/numbers.ts';
+import { tellGoals } from '../../design/checks/challenges/run/goals.ts';
+import { Numbers } from '../../design/checks/challenges/layout/numbers.ts';
 import type { Approach, Dive, Probe } from '../pack/deep-dives/dive.ts';
 import { renderSnippet } from '../pack/markdown/markdown.ts';
 import { printablePage } from '../pack/markdown/printable-page.ts';

@@ -2,7 +2,7 @@
 import { passes, type FlowReport } from '../../shared/contract/flow/report.ts';
 import { findFlowBlocks } from '../drawing/reading/flow-blocks.ts';
 import { examineFlows, examineTask } from '../flow/examine.ts';
-import { buildPlacement, explainUnfitStore } from './challenges/race-placement.ts';
+import { buildPlacement, explainUnfitStore } from './challenges/race/placement.ts';
 import type { Conclusion, Context, Found, RaceCheck } from './check.ts';
 
 export function checkRace(check: RaceCheck, { text, approach }: Context): Found<'race'> {

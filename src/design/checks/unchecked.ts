@@ -7,7 +7,7 @@ import { readDesign } from '../drawing/reading/read-design.ts';
 import { SETTINGS, type Settings } from '../run/settings.ts';
 import { settingsUsedBy } from '../drawing/reading/statements.ts';
 import { formatPhrase } from '../drawing/reading/values.ts';
-import { amountIn } from './challenges/drawn-uses.ts';
+import { amountIn } from './challenges/binding/drawn-uses.ts';
 import { MECHANISMS } from './challenges/mechanisms/registry.ts';
 import type { Result } from './check.ts';
 

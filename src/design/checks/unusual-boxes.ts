@@ -2,7 +2,7 @@
 import type { Unmodeled } from '../../shared/contract/design/challenge.ts';
 import type { Role } from '../../shared/contract/design/conditions.ts';
 import type { Component } from '../drawing/model/model.ts';
-import { roleIn } from './challenges/roles.ts';
+import { roleIn } from './challenges/layout/roles.ts';
 
 /** No name is the subject of its sentence, since it may be a plural. */
 const QUESTIONS: Readonly<Record<Role, (name: string) => string>> = {

@@ -1,7 +1,7 @@
 /** A box that a learner has added only counts once a tested request depends on it. */
-import type { Binding } from '../../../design/checks/challenges/binding.ts';
+import type { Binding } from '../../../design/checks/challenges/binding/binding.ts';
 import type { Target } from '../../../design/checks/challenges/challenge.ts';
-import { roleIn } from '../../../design/checks/challenges/roles.ts';
+import { roleIn } from '../../../design/checks/challenges/layout/roles.ts';
 import type { Component } from '../../../design/drawing/model/model.ts';
 
 export function findAddedBoxes(given: Binding, own: Binding): readonly Component[] {

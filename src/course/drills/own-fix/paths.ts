@@ -1,7 +1,7 @@
 /** The paths that an operation can take through a learner's drawing, such as through either of two queues. */
 import type { Settings } from '../../../shared/contract/course/drill.ts';
-import type { Layout } from '../../../design/checks/challenges/layout.ts';
-import { chainTo, type Route } from '../../../design/checks/challenges/routes.ts';
+import type { Layout } from '../../../design/checks/challenges/layout/layout.ts';
+import { chainTo, type Route } from '../../../design/checks/challenges/layout/routes.ts';
 import { holdsData } from '../../../design/drawing/model/model.ts';
 
 type Way = readonly string[];

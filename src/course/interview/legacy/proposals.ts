@@ -3,7 +3,7 @@
  * it. The review needs it to repeat the run.
  */
 import type { Choice, Option } from '../../../design/checks/challenges/challenge.ts';
-import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
+import { setUpChallenge } from '../../../design/checks/challenges/setup/setup.ts';
 import { affirms, splitIntoClauses } from '../../../design/drawing/model/mentions.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
 import { estimatedIn } from '../challenges/scenario.ts';

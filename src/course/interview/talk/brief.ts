@@ -1,7 +1,7 @@
 /** What an interviewer knows about a design question. It has no passing solution of a test. */
 import { AS_DRAWN, tellGivens } from '../../../shared/contract/design/challenge.ts';
 import type { Level } from '../../../shared/contract/course/questions.ts';
-import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
+import { setUpChallenge } from '../../../design/checks/challenges/setup/setup.ts';
 import type { Dive } from '../../pack/deep-dives/dive.ts';
 import type { WrittenQuestion } from '../material.ts';
 import { LEVEL_NAMES } from '../review.ts';

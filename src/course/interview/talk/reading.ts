@@ -4,7 +4,7 @@ import type { Quoted } from '../../../shared/contract/course/questions.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { MECHANISMS } from '../../../design/checks/challenges/mechanisms/registry.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
-import { buildPlacement } from '../../../design/checks/challenges/race-placement.ts';
+import { buildPlacement } from '../../../design/checks/challenges/race/placement.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
 import { withStatements } from '../../../design/drawing/board/statements.ts';
 import { findFlowBlocks, withSteps } from '../../../design/drawing/reading/flow-blocks.ts';

@@ -2,7 +2,7 @@
 import { tellGivens, type ChallengeSetup } from '../../../shared/contract/design/challenge.ts';
 import type { FlowReport } from '../../../shared/contract/flow/report.ts';
 import type { Playback } from '../../../shared/contract/design/live.ts';
-import { Binding } from '../../../design/checks/challenges/binding.ts';
+import { Binding } from '../../../design/checks/challenges/binding/binding.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { listGoals } from '../../../design/checks/challenges/verdict/table.ts';
 import {

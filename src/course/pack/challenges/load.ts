@@ -8,7 +8,7 @@ import {
   type Option,
   type RunChallenge,
 } from '../../../design/checks/challenges/challenge.ts';
-import { Numbers } from '../../../design/checks/challenges/numbers.ts';
+import { Numbers } from '../../../design/checks/challenges/layout/numbers.ts';
 import type { DeepDiveUse } from '../deep-dives/schema.ts';
 import type { Loading, ValidFile } from '../loading/loading.ts';
 import { parseYaml } from '../documents/yaml-document.ts';

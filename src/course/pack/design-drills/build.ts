@@ -2,7 +2,7 @@
 import { AS_DRAWN } from '../../../shared/contract/design/challenge.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { RaceChallenge, RunChallenge } from '../../../design/checks/challenges/challenge.ts';
-import { Numbers } from '../../../design/checks/challenges/numbers.ts';
+import { Numbers } from '../../../design/checks/challenges/layout/numbers.ts';
 import { withSteps } from '../../../design/drawing/reading/flow-blocks.ts';
 import { changedDesign } from '../design-questions/design-questions.ts';
 import type { DataPath } from '../documents/document.ts';

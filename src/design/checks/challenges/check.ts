@@ -3,7 +3,7 @@ import { NO_BOX } from '../../../shared/contract/design/challenge.ts';
 import type { Context, Found } from '../check.ts';
 import type { DiveChallenge, RunChallenge } from './challenge.ts';
 import { playChallenge } from './play.ts';
-import { setUpChallenge } from './setup.ts';
+import { setUpChallenge } from './setup/setup.ts';
 
 export function checkChallenge(challenge: RunChallenge, context: Context): Found<'load' | 'incident'> {
   const { text, variant, approach, isConfirmed } = context;

@@ -9,7 +9,7 @@ import { percent } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { Trial } from '../../report/trial.ts';
-import { Binding } from './binding.ts';
+import { Binding } from './binding/binding.ts';
 import {
   findCalculatedFlaws,
   hasIdleServers,
@@ -17,25 +17,25 @@ import {
   measureFreshness,
   findOverloads,
   utilizationOf,
-} from './calculated.ts';
-import { findCauses, findCulprit, isSaturated } from './causes.ts';
+} from './calculation/calculated.ts';
+import { findCauses, findCulprit, isSaturated } from './verdict/causes.ts';
 import type { ChallengeInput } from './challenge.ts';
-import { Gauges } from './gauges.ts';
-import { describeGoal } from './goal-words.ts';
-import { limitOn, measure, type Measurement, type Reading } from './goals.ts';
+import { Gauges } from './run/gauges.ts';
+import { describeGoal } from './verdict/goal-words.ts';
+import { limitOn, measure, type Measurement, type Reading } from './run/goals.ts';
 import { MECHANISMS } from './mechanisms/registry.ts';
-import { measureGuards } from './normal-day.ts';
+import { measureGuards } from './calculation/normal-day.ts';
 import { applyBackpressure } from './picture/backpressure.ts';
 import { readMetrics } from './picture/metrics.ts';
 import { averageWaves } from './picture/waves.ts';
-import { buildPlayback, tellIncident } from './playback.ts';
-import { Testbed, usersId } from './testbed.ts';
-import { obstacleIn } from './setup.ts';
-import { judgeSizing } from './sizing.ts';
-import { buildSchedule } from './schedule.ts';
-import { ONSET } from './timeline.ts';
-import { findUntested, tellUntested } from './untested.ts';
-import { measureUtilization } from './utilization.ts';
+import { buildPlayback, tellIncident } from './picture/playback.ts';
+import { Testbed, usersId } from './run/testbed.ts';
+import { obstacleIn } from './setup/setup.ts';
+import { judgeSizing } from './calculation/sizing.ts';
+import { buildSchedule } from './run/schedule.ts';
+import { ONSET } from './run/timeline.ts';
+import { findUntested, tellUntested } from './setup/untested.ts';
+import { measureUtilization } from './run/utilization.ts';
 import { explainFailure, explainLostWrite } from './verdict/failure.ts';
 import { listRemarks } from './verdict/remarks.ts';
 import { explainSuccess } from './verdict/success.ts';

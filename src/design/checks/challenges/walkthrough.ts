@@ -7,12 +7,12 @@ import { groupBy } from '../../../shared/util/group-by.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import { readAsDrawn } from '../../drawing/model/read-model.ts';
 import type { Choice, Operation, RunChallenge, Target } from './challenge.ts';
-import { Questions } from './questions.ts';
-import { proposeForRace, withTables } from './race-paths.ts';
-import { askForTables, namedForTables, findPrimary, sharedStore, storesIn } from './race-tables.ts';
-import { parseRaceOperations, TABLES, type Race } from './race.ts';
-import { pathOf, buildRoute, type Route } from './routes.ts';
-import { obstacleOnPaths, obstacleOfQuestions } from './setup.ts';
+import { Questions } from './layout/questions.ts';
+import { proposeForRace, withTables } from './race/paths.ts';
+import { askForTables, namedForTables, findPrimary, sharedStore, storesIn } from './race/tables.ts';
+import { parseRaceOperations, TABLES, type Race } from './race/race.ts';
+import { pathOf, buildRoute, type Route } from './layout/routes.ts';
+import { obstacleOnPaths, obstacleOfQuestions } from './setup/setup.ts';
 
 export interface Walkthrough {
   /** The target boxes of the loads and incidents. */

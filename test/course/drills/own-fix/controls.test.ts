@@ -8,7 +8,7 @@ import {
   tellUntestedChanges,
 } from '../../../../src/course/drills/own-fix/untested-changes.ts';
 import { designDrillsOf } from '../../../../src/course/pack/design-drills/offered.ts';
-import { Binding } from '../../../../src/design/checks/challenges/binding.ts';
+import { Binding } from '../../../../src/design/checks/challenges/binding/binding.ts';
 import { viewForChallenges } from '../../../../src/design/drawing/board/view.ts';
 import { CALL_SETTINGS, SETTINGS } from '../../../../src/design/run/settings.ts';
 import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { listSettings } from '../../../../src/course/drills/own-fix/settings.ts';
 import { tellIdleServers } from '../../../../src/course/drills/own-fix/untested-changes.ts';
 import { designDrillsOf } from '../../../../src/course/pack/design-drills/offered.ts';
-import { Binding } from '../../../../src/design/checks/challenges/binding.ts';
+import { Binding } from '../../../../src/design/checks/challenges/binding/binding.ts';
 import { corePack } from '../../pack/loaded.ts';
 
 describe("the controls of a learner's own fix", () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { tellGivens } from '../../../../src/shared/contract/design/challenge.ts';
-import { Binding } from '../../../../src/design/checks/challenges/binding.ts';
-import { tellArithmetic } from '../../../../src/design/checks/challenges/arithmetic.ts';
+import { Binding } from '../../../../src/design/checks/challenges/binding/binding.ts';
+import { tellArithmetic } from '../../../../src/design/checks/challenges/calculation/arithmetic.ts';
 import { assertOutcome, challengeOf, inputOf, PLAIN, play, setUp, target, traffic, using } from './small.ts';
 
 describe('a load on a hot key', () => {

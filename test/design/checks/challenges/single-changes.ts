@@ -1,12 +1,12 @@
 /** Every single change that the interface offers for a design, and the run of each. */
 import { listSettings } from '../../../../src/course/drills/own-fix/settings.ts';
-import { Binding } from '../../../../src/design/checks/challenges/binding.ts';
-import { findCalculatedFlaws } from '../../../../src/design/checks/challenges/calculated.ts';
-import { buildTestFields } from '../../../../src/design/checks/challenges/fields.ts';
+import { Binding } from '../../../../src/design/checks/challenges/binding/binding.ts';
+import { findCalculatedFlaws } from '../../../../src/design/checks/challenges/calculation/calculated.ts';
+import { buildTestFields } from '../../../../src/design/checks/challenges/setup/fields.ts';
 import { playChallenge } from '../../../../src/design/checks/challenges/play.ts';
-import { followApproach, followDrawing } from '../../../../src/design/checks/challenges/reconcile.ts';
-import { setUpChallenge } from '../../../../src/design/checks/challenges/setup.ts';
-import { Testbed } from '../../../../src/design/checks/challenges/testbed.ts';
+import { followApproach, followDrawing } from '../../../../src/design/checks/challenges/setup/reconcile.ts';
+import { setUpChallenge } from '../../../../src/design/checks/challenges/setup/setup.ts';
+import { Testbed } from '../../../../src/design/checks/challenges/run/testbed.ts';
 import { SETTINGS } from '../../../../src/design/run/settings.ts';
 import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
 import { SOMETHING_ELSE } from '../../../../src/shared/contract/design/challenge.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { AS_DRAWN } from '../../../../src/shared/contract/design/challenge.ts';
 import { playChallenge } from '../../../../src/design/checks/challenges/play.ts';
-import { setUpChallenge } from '../../../../src/design/checks/challenges/setup.ts';
+import { setUpChallenge } from '../../../../src/design/checks/challenges/setup/setup.ts';
 
 export const target = (id, by, takes = {}, allows = {}) => ({
   id,

@@ -1,9 +1,9 @@
 import { affirms } from '../../../drawing/model/mentions.ts';
 import type { Component, Connection } from '../../../drawing/model/model.ts';
 import type { Need } from '../challenge.ts';
-import type { Layout } from '../layout.ts';
-import { isShownAs } from '../needs.ts';
-import { chainTo } from '../routes.ts';
+import type { Layout } from '../layout/layout.ts';
+import { isShownAs } from '../layout/needs.ts';
+import { chainTo } from '../layout/routes.ts';
 import { findUse, ON_CALLS, type Consequences, type Mechanism } from './mechanism.ts';
 
 const WORDS = ['fallback', 'falls back', 'fail open', 'fails open'];

@@ -1,9 +1,9 @@
 import { SECOND } from '../../../../engine/sim/time.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { duration } from '../../../report/words.ts';
-import type { Layout } from '../layout.ts';
-import { CODE_ROLES } from '../roles.ts';
-import type { Route } from '../routes.ts';
+import type { Layout } from '../layout/layout.ts';
+import { CODE_ROLES } from '../layout/roles.ts';
+import type { Route } from '../layout/routes.ts';
 import type { Mechanism } from './mechanism.ts';
 
 export const JITTER: Mechanism = {

@@ -1,4 +1,4 @@
-import { mayCopyLocally } from '../routes.ts';
+import { mayCopyLocally } from '../layout/routes.ts';
 import type { Mechanism } from './mechanism.ts';
 
 export const LOCAL_COPY: Mechanism = {

@@ -3,7 +3,7 @@ import type { ChallengeQuestion, MechanismId } from '../../../../shared/contract
 import type { Micros } from '../../../../engine/sim/time.ts';
 import type { Component, Connection } from '../../../drawing/model/model.ts';
 import type { SettingName } from '../../../run/settings.ts';
-import type { Layout } from '../layout.ts';
+import type { Layout } from '../layout/layout.ts';
 
 /** A technique that a candidate can apply to a box or to the calls to it, such as a timeout or a bulkhead. */
 export interface Mechanism {

@@ -1,5 +1,5 @@
 import type { Component } from '../../../drawing/model/model.ts';
-import type { Layout } from '../layout.ts';
+import type { Layout } from '../layout/layout.ts';
 import type { Mechanism } from './mechanism.ts';
 
 export const NON_BLOCKING: Mechanism = {

@@ -1,6 +1,6 @@
 import type { Component } from '../../../drawing/model/model.ts';
 import { serviceNamed } from '../../../drawing/reading/services.ts';
-import type { Layout } from '../layout.ts';
+import type { Layout } from '../layout/layout.ts';
 import type { Mechanism, Misplacement } from './mechanism.ts';
 
 export const PRIORITY: Mechanism = {

@@ -3,8 +3,8 @@ import { affirms } from '../../../drawing/model/mentions.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { about } from '../../../report/words.ts';
 import { isVaried } from '../challenge.ts';
-import type { Layout } from '../layout.ts';
-import { chainTo, drawnConcurrency, passes, type Stop } from '../routes.ts';
+import type { Layout } from '../layout/layout.ts';
+import { chainTo, drawnConcurrency, passes, type Stop } from '../layout/routes.ts';
 import { findUse, idOfUse, type KnownUses, type Mechanism, type MechanismQuestion, type Use } from './mechanism.ts';
 
 const WORDS = ['admit', 'admission', 'waiting room', 'paced', 'capped', 'rate limited', 'throttled'];

@@ -4,7 +4,7 @@ import { parseNumber } from '../../../../shared/util/quantity.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { parseValue } from '../../../drawing/reading/values.ts';
 import { SETTINGS } from '../../../run/settings.ts';
-import { secondsIn } from '../questions.ts';
+import { secondsIn } from '../layout/questions.ts';
 import { BATCH } from './batch.ts';
 import { BREAKER } from './breaker.ts';
 import { BULKHEAD } from './bulkhead.ts';

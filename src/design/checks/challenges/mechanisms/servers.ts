@@ -1,4 +1,4 @@
-import { countServers, isServerless } from '../roles.ts';
+import { countServers, isServerless } from '../layout/roles.ts';
 import { findUse, type Mechanism } from './mechanism.ts';
 
 export const SERVERS: Mechanism = {

@@ -1,5 +1,5 @@
 import { duration } from '../../../report/words.ts';
-import type { Layout } from '../layout.ts';
+import type { Layout } from '../layout/layout.ts';
 import {
   findUse,
   idOfUse,

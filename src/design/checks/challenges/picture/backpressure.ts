@@ -3,12 +3,12 @@
  * up at the slow box. A real consumer waits for its calls and leaves the rest in its queue, for just as long.
  */
 import type { Component } from '../../../drawing/model/model.ts';
-import { demandAt } from '../demand.ts';
-import type { Gauge } from '../gauges.ts';
-import { chainTo, type Route, type Stop } from '../routes.ts';
-import { faultAt } from '../timeline.ts';
+import { demandAt } from '../calculation/demand.ts';
+import type { Gauge } from '../run/gauges.ts';
+import { chainTo, type Route, type Stop } from '../layout/routes.ts';
+import { faultAt } from '../run/timeline.ts';
 import type { Metrics, Run } from './metrics.ts';
-import { servesUrgentFirst } from '../uses.ts';
+import { servesUrgentFirst } from '../binding/uses.ts';
 
 /** Where an operation's requests wait for a box. */
 interface Line {

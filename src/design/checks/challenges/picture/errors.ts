@@ -5,11 +5,11 @@ import { percent } from '../../../../shared/util/numbers.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import { meanOf } from '../../../report/trial.ts';
 import { experienceOf } from '../../../run/measurements.ts';
-import type { Binding } from '../binding.ts';
-import { limitOn, type Reading } from '../goals.ts';
-import { nameRoutes, type Route } from '../routes.ts';
-import { ONSET, patienceOf, spanOf, steadyFrom } from '../timeline.ts';
-import { findLimitingBulkhead } from '../uses.ts';
+import type { Binding } from '../binding/binding.ts';
+import { limitOn, type Reading } from '../run/goals.ts';
+import { nameRoutes, type Route } from '../layout/routes.ts';
+import { ONSET, patienceOf, spanOf, steadyFrom } from '../run/timeline.ts';
+import { findLimitingBulkhead } from '../binding/uses.ts';
 import { NOTICEABLE, type Metrics, type Run } from './metrics.ts';
 import { findFullPool } from './waves.ts';
 

@@ -2,13 +2,13 @@
 import { groupBy } from '../../../../shared/util/group-by.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import type { Trial } from '../../../report/trial.ts';
-import type { Binding } from '../binding.ts';
-import { demandAt } from '../demand.ts';
-import type { Gauge, Gauges } from '../gauges.ts';
-import type { Cause, Reading } from '../goals.ts';
+import type { Binding } from '../binding/binding.ts';
+import { demandAt } from '../calculation/demand.ts';
+import type { Gauge, Gauges } from '../run/gauges.ts';
+import type { Cause, Reading } from '../run/goals.ts';
 import { isConcurrencyLimit } from '../mechanisms/registry.ts';
-import type { Route } from '../routes.ts';
-import type { Testbed } from '../testbed.ts';
+import type { Route } from '../layout/routes.ts';
+import type { Testbed } from '../run/testbed.ts';
 
 export interface Run {
   readonly binding: Binding;

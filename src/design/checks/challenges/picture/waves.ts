@@ -4,10 +4,10 @@
  */
 import type { Component } from '../../../drawing/model/model.ts';
 import { meanOf } from '../../../report/trial.ts';
-import { demandAt } from '../demand.ts';
-import type { Gauge } from '../gauges.ts';
-import { counterId, type Route } from '../routes.ts';
-import { hasSteadyState, ONSET, steadyFrom } from '../timeline.ts';
+import { demandAt } from '../calculation/demand.ts';
+import type { Gauge } from '../run/gauges.ts';
+import { counterId, type Route } from '../layout/routes.ts';
+import { hasSteadyState, ONSET, steadyFrom } from '../run/timeline.ts';
 import type { Metrics, Run } from './metrics.ts';
 
 interface FullPool {

@@ -4,17 +4,17 @@ import { formatNumber } from '../../../../shared/util/numbers.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { about } from '../../../report/words.ts';
-import type { Binding } from '../binding.ts';
-import { ceilingOf, heatOf, keyCeilingOf, tellLimit } from '../calculated.ts';
-import { demandAt, workAt } from '../demand.ts';
-import type { Gauge } from '../gauges.ts';
-import { limitOn, type Cause, type Reading } from '../goals.ts';
+import type { Binding } from '../binding/binding.ts';
+import { ceilingOf, heatOf, keyCeilingOf, tellLimit } from '../calculation/calculated.ts';
+import { demandAt, workAt } from '../calculation/demand.ts';
+import type { Gauge } from '../run/gauges.ts';
+import { limitOn, type Cause, type Reading } from '../run/goals.ts';
 import { reorders } from '../mechanisms/registry.ts';
 import { findBackedUp } from '../picture/backpressure.ts';
 import type { Metrics, Run } from '../picture/metrics.ts';
 import { findFullPool } from '../picture/waves.ts';
-import { nameRoutes, passes, type Route } from '../routes.ts';
-import { drawnShedding } from '../shedding.ts';
+import { nameRoutes, passes, type Route } from '../layout/routes.ts';
+import { drawnShedding } from '../binding/shedding.ts';
 import { findTimeout, tellSeconds } from './waiting.ts';
 
 /** A smaller share of retries doesn't explain an overload. */

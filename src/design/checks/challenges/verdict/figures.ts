@@ -2,7 +2,7 @@
 import type { Figure } from '../../../../shared/contract/design/live.ts';
 import { percent } from '../../../../shared/util/numbers.ts';
 import { about } from '../../../report/words.ts';
-import { heatOf, isCalculable, utilizationOf } from '../calculated.ts';
+import { heatOf, isCalculable, utilizationOf } from '../calculation/calculated.ts';
 import type { Metrics, Run } from '../picture/metrics.ts';
 
 /** Any lasting overload fails nearly all requests in the end, so the load and the backlog show progress best. */

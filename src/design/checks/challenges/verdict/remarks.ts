@@ -1,15 +1,15 @@
 /** What qualifies a run's outcome: the work that it shed, and the mechanisms that couldn't act or made no difference. */
 import { capitalized } from '../../../../shared/util/text.ts';
 import type { Component } from '../../../drawing/model/model.ts';
-import type { Binding } from '../binding.ts';
-import { isSaturated } from '../causes.ts';
-import type { Gauge } from '../gauges.ts';
-import { demandAt, unlimitedRateAt } from '../demand.ts';
+import type { Binding } from '../binding/binding.ts';
+import { isSaturated } from './causes.ts';
+import type { Gauge } from '../run/gauges.ts';
+import { demandAt, unlimitedRateAt } from '../calculation/demand.ts';
 import type { Observation, Use } from '../mechanisms/mechanism.ts';
 import { MECHANISMS, tellUse } from '../mechanisms/registry.ts';
 import { tellShed } from '../picture/errors.ts';
 import type { Metrics, Run } from '../picture/metrics.ts';
-import { chainTo } from '../routes.ts';
+import { chainTo } from '../layout/routes.ts';
 
 export function listRemarks(run: Run, metrics: Metrics, hasHeld: boolean): readonly string[] {
   const { binding } = run;

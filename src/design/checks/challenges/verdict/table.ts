@@ -3,10 +3,10 @@ import type { Goal, Measured } from '../../../../shared/contract/design/verdict.
 import { percent } from '../../../../shared/util/numbers.ts';
 import { listed } from '../../../../shared/util/text.ts';
 import { SATURATED } from '../../../report/trial.ts';
-import type { Binding } from '../binding.ts';
-import { findOverloads, heatOf, isCalculable, utilizationOf } from '../calculated.ts';
+import type { Binding } from '../binding/binding.ts';
+import { findOverloads, heatOf, isCalculable, utilizationOf } from '../calculation/calculated.ts';
 import { GOAL_KINDS, type RunChallenge, type Target } from '../challenge.ts';
-import { describeGoal } from '../goal-words.ts';
+import { describeGoal } from './goal-words.ts';
 import type { Run } from '../picture/metrics.ts';
 import { findPeak } from './success.ts';
 

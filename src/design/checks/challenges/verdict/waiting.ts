@@ -3,11 +3,11 @@ import { SECOND } from '../../../../engine/sim/time.ts';
 import { greatest } from '../../../../shared/util/greatest.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { duration } from '../../../report/words.ts';
-import type { Binding } from '../binding.ts';
+import type { Binding } from '../binding/binding.ts';
 import { isTimeLimit } from '../mechanisms/registry.ts';
-import { drawnRetries } from '../retries.ts';
-import { chainTo, type Stop } from '../routes.ts';
-import { patienceOf } from '../timeline.ts';
+import { drawnRetries } from '../binding/retries.ts';
+import { chainTo, type Stop } from '../layout/routes.ts';
+import { patienceOf } from '../run/timeline.ts';
 
 export interface Timeout {
   /** The box that gives up. */

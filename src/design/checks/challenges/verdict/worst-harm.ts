@@ -2,11 +2,11 @@
 import type { Sizing } from '../../../../shared/contract/design/challenge.ts';
 import type { Failure, Place } from '../../../../shared/contract/design/verdict.ts';
 import type { Component } from '../../../drawing/model/model.ts';
-import type { Binding } from '../binding.ts';
-import type { Measurement, Reading } from '../goals.ts';
+import type { Binding } from '../binding/binding.ts';
+import type { Measurement, Reading } from '../run/goals.ts';
 import type { Run } from '../picture/metrics.ts';
 import { tellCause } from './failure.ts';
-import { passes } from '../routes.ts';
+import { passes } from '../layout/routes.ts';
 
 const IN_TABLE: readonly Reading['kind'][] = ['errors', 'latency', 'done', 'throughput'];
 

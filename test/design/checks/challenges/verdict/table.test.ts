@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Binding } from '../../../../../src/design/checks/challenges/binding.ts';
+import { Binding } from '../../../../../src/design/checks/challenges/binding/binding.ts';
 import { playChallenge } from '../../../../../src/design/checks/challenges/play.ts';
 import { listGoals } from '../../../../../src/design/checks/challenges/verdict/table.ts';
 import { loadWith } from '../loads.ts';

@@ -1,0 +1,213 @@
+/** Decides which mechanisms a run has. Each step takes what the earlier ones have settled, and returns more. */
+import {
+  isAbout,
+  NO_LIMIT,
+  type ChallengeQuestion,
+  type MechanismId,
+  type MisplacedMechanism,
+} from '../../../../shared/contract/design/challenge.ts';
+import { formatNumber } from '../../../../shared/util/numbers.ts';
+import type { Component } from '../../../drawing/model/model.ts';
+import type { Traffic } from '../challenge.ts';
+import { cachesOn } from '../calculation/demand.ts';
+import { readUses } from './drawn-uses.ts';
+import { effectAt } from './effects.ts';
+import type { Layout } from '../layout/layout.ts';
+import {
+  findUse,
+  idOfUse,
+  type Consequences,
+  type KnownUses,
+  type MechanismQuestion,
+  type Use,
+} from '../mechanisms/mechanism.ts';
+import { MECHANISMS, parseAmount, tellUse, unitOf } from '../mechanisms/registry.ts';
+import { canAct, explainLimit, findMisplacement, isMeant, limitedBy, maxOf, placesFor } from './placement.ts';
+import { Questions } from '../layout/questions.ts';
+
+export interface Settled extends KnownUses, Pick<Consequences, 'standIn' | 'hasStandIn'> {
+  /** All that the drawing says on the paths, including what lacks a number or is for another challenge. */
+  readonly read: readonly Use[];
+  /** The ids of the questions that a run can do without. */
+  readonly optionalQuestions: readonly string[];
+  /** The drawing's answer, if any, to each question about a choice, replication or a TTL, by the question's id. */
+  readonly drawnAnswers: ReadonlyMap<string, string | undefined>;
+  /** The TTL in seconds of each cache whose copies have to be fresh. */
+  readonly ttls: ReadonlyMap<Component, number>;
+  /** The remarks that say why the run caps a use or leaves it out, by the id of the use. */
+  readonly refusals: ReadonlyMap<string, string>;
+  /** The mechanisms that the candidate has added where they can't act. */
+  readonly misplaced: readonly MisplacedMechanism[];
+  /** Why the design breaks without a run: a mechanism gives wrong answers, or lacks the box that it needs. */
+  readonly objections: readonly string[];
+  /** What the candidate stated, and what we took to follow from it. */
+  readonly notes: readonly string[];
+}
+
+type Step = (layout: Layout, settled: Settled) => Settled;
+
+/** A later use replaces an earlier one at the same box, so an answer overrules an addition, and that the drawing. */
+const STEPS: readonly Step[] = [
+  (layout, settled) => applyAll(layout, settled, settled.drawn),
+  applyAdded,
+  refuseMisplacedFixes,
+  askForMissingNumbers,
+  (layout, settled) => askAll(layout, settled, 'questions'),
+  askForTtls,
+  askOptional,
+  // An optional answer can raise a question that the run needs: a fallback only starts at a timeout.
+  (layout, settled) => askAll(layout, settled, 'questions'),
+];
+
+export function settle(layout: Layout): Settled {
+  const read = layout.boxes.flatMap((box) => readUses(layout, box));
+  return STEPS.reduce<Settled>((settled, step) => step(layout, settled), {
+    ...layout.asked,
+    read,
+    drawn: read.filter((use) => !Number.isNaN(use.value) && isMeant(layout, use)),
+    uses: [],
+    optionalQuestions: [],
+    ttls: new Map(),
+    refusals: new Map(),
+    misplaced: [],
+    objections: [],
+  });
+}
+
+function applyAdded(layout: Layout, start: Settled): Settled {
+  return layout.input.approach.mechanisms.reduce((before, added) => {
+    const { mechanism } = added;
+    const [box, value] = [layout.model.components.get(added.box), parseAmount(mechanism, added.value ?? '')];
+    if (!box || value === undefined) return before;
+    // A mechanism for another operation, or on a box that can't have it here, is for another challenge.
+    if (!isAbout(added, limitedBy(layout, mechanism)) || !placesFor(layout, mechanism).includes(box)) return before;
+    const use = { mechanism, box, value };
+    const objection = objectTo(layout, use);
+    const after = objection ? { ...before, objections: [...before.objections, objection] } : apply(layout, before, use);
+    const reason = !canAct(layout, use) && after.refusals.get(idOfUse(mechanism, box.id));
+    const { label } = MECHANISMS[mechanism];
+    return reason ? { ...after, misplaced: [...after.misplaced, { mechanism, label, box: box.id, reason }] } : after;
+  }, start);
+}
+
+/** Merely leaving out a mechanism that gives wrong answers would hide that from the candidate. */
+function objectTo(layout: Layout, use: Use): string | undefined {
+  const [{ challenge, struck, numbers }, { mechanism, box }] = [layout, use];
+  const isFalseAnswer = box === struck && MECHANISMS[mechanism].answersInstead && maxOf(layout, use) === 0;
+  if (!isFalseAnswer && !challenge.rulesOut?.includes(mechanism)) return undefined;
+  const reason = challenge.because[mechanism] ?? `This operation can’t do without ${box.name}.`;
+  return `With ${tellUse(use)}, users get wrong answers. ${numbers.fill(reason)}`;
+}
+
+/** A setting that can't act is listed as untested, but a candidate who drew it as the fix has to hear why. */
+function refuseMisplacedFixes(layout: Layout, settled: Settled): Settled {
+  const isInVain = (use: Use): boolean =>
+    MECHANISMS[use.mechanism].isDrawnAsFix === true &&
+    !Number.isNaN(use.value) &&
+    !settled.uses.some(({ mechanism }) => mechanism === use.mechanism) &&
+    placesFor(layout, use.mechanism).includes(use.box) &&
+    typeof findMisplacement(layout, use) === 'object';
+  return applyAll(layout, settled, settled.read.filter(isInVain));
+}
+
+/** A label such as "batched" names a mechanism without its number. We only ask if no other box has settled it. */
+function askForMissingNumbers(layout: Layout, start: Settled): Settled {
+  const named = start.read.filter((use) => Number.isNaN(use.value) && isMeant(layout, use));
+  return named.reduce((settled, { mechanism, box }) => {
+    const isReplacement = (use: Use): boolean => use.box === box && MECHANISMS[use.mechanism].replaces === mechanism;
+    if (settled.uses.some((use) => use.mechanism === mechanism || isReplacement(use))) return settled;
+    const text = `Your drawing suggests “${MECHANISMS[mechanism].label}” for ${box.name}. With what number? Type "none" if it doesn’t apply.`;
+    return ask(layout, settled, mechanism, { box, text });
+  }, start);
+}
+
+function askForTtls(layout: Layout, settled: Settled): Settled {
+  const asking = new Questions(layout.model, layout.input.approach.answers);
+  const design = {
+    targetsAt: (box: Component) => layout.targetsAt(box),
+    effectAt: (box: Component, traffic?: Traffic) => effectAt(layout, settled.uses, box, traffic),
+  };
+  const caches = layout.routes.flatMap((route) =>
+    route.traffic.goals.fresh === undefined ? [] : cachesOn(design, route),
+  );
+  const ttls = caches.flatMap((box) => {
+    const seconds = asking.askTtl(box);
+    return seconds === undefined ? [] : [[box, seconds] as const];
+  });
+  const drawnAnswers = new Map([...settled.drawnAnswers, ...asking.drawnAnswers]);
+  return { ...withQuestions(settled, asking.asked), drawnAnswers, ttls: new Map(ttls) };
+}
+
+function askOptional(layout: Layout, before: Settled): Settled {
+  const after = askAll(layout, before, 'optionalQuestions');
+  return { ...after, optionalQuestions: after.questions.slice(before.questions.length).map(({ id }) => id) };
+}
+
+function askAll(layout: Layout, start: Settled, kind: 'questions' | 'optionalQuestions'): Settled {
+  const all = (Object.keys(MECHANISMS) as MechanismId[]).flatMap((mechanism) =>
+    (MECHANISMS[mechanism][kind]?.(layout, start) ?? []).map((question) => ({ mechanism, question })),
+  );
+  return all.reduce((settled, { mechanism, question }) => ask(layout, settled, mechanism, question), start);
+}
+
+function ask(layout: Layout, before: Settled, mechanism: MechanismId, question: MechanismQuestion): Settled {
+  const asking = new Questions(layout.model, layout.input.approach.answers);
+  const value = askForValue(layout, asking, mechanism, question);
+  const settled = withQuestions(before, asking.asked);
+  if (value === undefined) return settled;
+  const use = { mechanism, box: question.box, value };
+  return apply(layout, settled, question.amend?.(use) ?? use);
+}
+
+/** Undefined while the question is open, and for "none" or "no". */
+function askForValue(
+  layout: Layout,
+  asking: Questions,
+  mechanism: MechanismId,
+  { box, text, drawn }: MechanismQuestion,
+): number | undefined {
+  const { isAlwaysPresent, estimate } = MECHANISMS[mechanism];
+  const [id, unit] = [idOfUse(mechanism, box.id), unitOf(mechanism, box)];
+  if (unit === undefined) return asking.askWhether(id, text) ? 1 : undefined;
+  const isValid = (typed: string): boolean =>
+    parseAmount(mechanism, typed) !== undefined || (!isAlwaysPresent && typed.trim().toLowerCase() === NO_LIMIT);
+  const proposal = (drawn ?? estimate?.(layout))?.toString();
+  const source = drawn === undefined ? 'estimate' : 'drawing';
+  return parseAmount(mechanism, asking.askNumber({ id, text, unit }, isValid, proposal, source));
+}
+
+/** A question that several steps raise is asked once, in the words of the first. */
+function withQuestions(settled: Settled, more: readonly ChallengeQuestion[]): Settled {
+  const all = [...settled.questions, ...more];
+  return { ...settled, questions: all.filter((each) => each === all.find(({ id }) => id === each.id)) };
+}
+
+function applyAll(layout: Layout, start: Settled, uses: readonly Use[]): Settled {
+  return uses.reduce((settled, use) => apply(layout, settled, use), start);
+}
+
+/** Gives the run as much of a mechanism as the challenge allows, and records why that is less than was wanted. */
+function apply(layout: Layout, before: Settled, use: Use): Settled {
+  const max = maxOf(layout, use);
+  const settled = max > 0 ? withUse(layout, before, { ...use, value: Math.min(use.value, max) }) : before;
+  if (use.value <= max) return settled;
+  const outcome =
+    max > 0
+      ? `this challenge allows at most ${formatNumber(max)}, so the run uses that`
+      : `${findMisplacement(layout, use) ? 'it can’t act there' : 'that doesn’t apply here'}, so the run leaves it out`;
+  const refusal = `The design has ${tellUse(use)}, but ${outcome}. ${explainLimit(layout, use)}`.trim();
+  return { ...settled, refusals: new Map(settled.refusals).set(idOfUse(use.mechanism, use.box.id), refusal) };
+}
+
+function withUse(layout: Layout, settled: Settled, use: Use): Settled {
+  const { uses, notes, objections } = settled;
+  const earlier = findUse(uses, use.mechanism, use.box);
+  const { note, objection, ...standIn } = MECHANISMS[use.mechanism].consequencesOf?.(layout, use.box) ?? {};
+  return {
+    ...settled,
+    ...standIn,
+    uses: earlier ? uses.with(uses.indexOf(earlier), use) : [...uses, use],
+    notes: notes.concat(note ?? []),
+    objections: objections.concat(objection ?? []),
+  };
+}

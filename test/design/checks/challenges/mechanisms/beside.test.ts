@@ -1,0 +1,46 @@
+import assert from 'node:assert/strict';
+import { assertOutcome, challengeOf, PLAIN, play, setUp, target, traffic } from '../small.ts';
+
+describe('a waiting room beside the path', () => {
+  const sale = challengeOf(
+    [target('row', ['database'], { rate: 50, servers: 1 })],
+    [traffic('checkout', 5, ['row']), traffic('hold', 200, ['row'], { mayWait: true, goals: { rate: 10 } })],
+  );
+  const drawing = 'u[Users] --> g[API gateway] --> api[API] --> db[(PostgreSQL)]\ng --> wr[Waiting room]';
+  const admitting = (rate) => ({ answers: { 'rate-limit wr': rate } });
+
+  it('gets a question before the first run', () => {
+    assert.match(setUp(sale, drawing).obstacle, /^Still open: Your drawing has Waiting room beside the path of “hold”/);
+    assert.equal(setUp(sale, PLAIN).obstacle, undefined);
+  });
+
+  it('limits the path once the candidate confirms that, and is credited for it', () => {
+    assert.match(
+      play(sale, drawing, admitting('20')).fact,
+      /^With a rate limit of 20 req\/s at Waiting room for “hold” only/,
+    );
+    assertOutcome('held', sale, drawing, admitting('20'));
+    assertOutcome('broke', sale, drawing, admitting('none'));
+  });
+
+  it('is left out of a run that has no answer, as on the command line', () => assertOutcome('broke', sale, drawing));
+
+  it('gets no question if the path has a limit already', () =>
+    assert.equal(setUp(sale, `${drawing}\n%% g: rate limit 20/s`).obstacle, undefined));
+});
+
+describe('a second provider without a label', () => {
+  const need = { what: 'a second provider', by: ['outside service'], words: [], unless: [] };
+  const outage = challengeOf(
+    [{ ...target('provider', ['outside service'], { seconds: 0.1 }, { fallback: need }), words: ['twilio'] }],
+    [traffic('page', 5, ['provider'])],
+    { incident: { box: 'provider', fault: 'down', seconds: 10 } },
+  );
+  const drawing = 'u[Users] --> api[API] -- timeout 1 s --> p[Twilio]\napi --> other[SendGrid]';
+
+  it('gets a question, and takes over if the candidate says so', () => {
+    assert.equal(setUp(outage, drawing).obstacle, 'Still open: Does SendGrid take over when a call to Twilio fails?');
+    assertOutcome('held', outage, drawing, { answers: { 'fallback p': 'yes' } });
+    assertOutcome('broke', outage, drawing, { answers: { 'fallback p': 'no' } });
+  });
+});
