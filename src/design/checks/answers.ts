@@ -7,6 +7,7 @@ import type { DesignQuestion } from '../../shared/contract/design/judgment.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Check, Result } from './check.ts';
 
+/** For example, `{ 'hot-key.split db': '20' }` splits a key of the box `db` in the challenge `hot-key`. */
 export type Answers = Readonly<Record<string, string>>;
 
 const PATH = 'path ';

@@ -74,6 +74,10 @@ interface Searched {
   readonly report: ExaminedFlow['report'];
 }
 
+/**
+ * What every kind of check reports. For example, a load that broke on a path that we only guessed has the outcome
+ * `broke` and the basis `read`. That leaves the verdict open, because the mistake may be ours.
+ */
 export interface Conclusion {
   /**
    * The outcome is `open` until the author answers or corrects something, and `unchecked` if there was nothing to test.

@@ -70,7 +70,10 @@ export function withMove(approach: Approach, move: ChallengeMove): Approach {
   }
 }
 
-/** The approach with all that the screen shows as the candidate's own word. */
+/**
+ * Records the answers and paths on the screen as the candidate's, including those that we only proposed. They have seen
+ * and accepted them, so a later edit of the drawing mustn't change them silently.
+ */
 export function confirmSetup(approach: Approach, { questions, paths }: ChallengeSetup): Approach {
   const answers = questions.flatMap(({ id, answer }) => (answer ? [[id, answer.value] as const] : []));
   return {

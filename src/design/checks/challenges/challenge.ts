@@ -1,4 +1,4 @@
-/** A scenario's challenges as data. src/course/pack/challenges/schema.ts describes each member to authors. */
+/** A design question's challenges as data. src/course/pack/challenges/schema.ts describes each member to authors. */
 import type { Approach, MechanismId } from '../../../shared/contract/design/challenge.ts';
 import type { Role } from '../../../shared/contract/design/conditions.ts';
 import type { Technique } from '../../../shared/contract/flow/flow.ts';
@@ -10,25 +10,30 @@ interface Heading {
   readonly title: string;
   /** A subject that scenarios share, such as "Hot keys". */
   readonly subject: string;
+  /** Whether the design question is mainly about this challenge, as ticket sales are about the race for a seat. */
   readonly defining: boolean;
 }
 
 interface Coaching {
-  /** The points of the scenario's rubric that its result settles, counted from 1. */
+  /** The points of the question's rubric that its result decides, counted from 1. The review doesn't ask about them. */
   readonly points?: readonly number[];
   readonly hint: string;
   /** The fix itself, which the candidate sees only after the interview. */
   readonly fix?: string;
   /** The model answer to "What does it cost?" */
   readonly cost: string;
-  /** Another opening for each deep dive whose open question the challenge asks too. */
+  /** By the id of a deep dive that would open with the question that this challenge has just asked. */
   readonly settles?: Readonly<Record<string, Settlement>>;
 }
 
+/**
+ * How a deep dive begins after a challenge has covered its first question. For example, a candidate who has just fixed
+ * a hot counter hears "You split the counter into 20 rows", and isn't asked again how to fix it.
+ */
 export interface Settlement {
   /** The first of these rules that a solution meets names its approach. */
   readonly approaches?: readonly ApproachRule[];
-  /** The opening that asks for what the challenge has left open, if no approach matches. */
+  /** Another first question, for a solution that meets none of the rules. */
   readonly opening?: string;
 }
 
@@ -53,7 +58,10 @@ export interface ApproachRule {
   readonly operation?: string;
 }
 
-/** What comes back after one particular mistake, in place of the challenge's own fix and question. */
+/**
+ * What the review recommends after one particular mistake, in place of the challenge's own fix and question. For
+ * example, a candidate who only miscounted the servers needs practice in estimation, and not another design.
+ */
 export interface Remedy {
   readonly fix: string;
   readonly practice: QuestionRef;
@@ -66,7 +74,9 @@ export interface QuestionRef {
 }
 
 interface Replacing {
-  /** The ids of the responsibilities that it tests, so that no label has to, and of former challenges and questions. */
+  /**
+   * The ids of the jobs that it tests, so that we don't judge those by labels, and of former challenges and questions.
+   */
   readonly replaces?: readonly string[];
 }
 
@@ -105,7 +115,7 @@ export interface DiveChallenge extends Heading, Replacing {
 export type Amount = Factor | { readonly times: readonly Factor[]; readonly over?: readonly Factor[] };
 type Factor = number | string;
 
-/** A load or an incident, which runs on the drawing. */
+/** A challenge that is simulated on the drawing: a load, such as a hot key, or an incident, such as a slow provider. */
 export interface RunChallenge extends Heading, Coaching, Replacing {
   readonly kind: 'load' | 'incident';
   readonly situation: string;
@@ -115,11 +125,18 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   readonly practice?: QuestionRef;
   /** The remedy for a run in which only a count or a rate was wrong. */
   readonly sizing?: Remedy;
-  /** The id of the estimate that has already asked for the rate limit of the operation that may wait. */
+  /**
+   * The id of a question in the mock's estimation stage whose answer is a rate limit, such as how many seat holds a
+   * second may reach the database. We propose that answer whenever the challenge needs the limit, so that nobody is
+   * asked twice.
+   */
   readonly estimate?: string;
-  /** What the candidate has answered in that estimate. */
+  /** The candidate's answer to that question, in requests a second. */
   readonly estimatedRate?: number;
-  /** The challenge's numbers, by name. A list has one value for each variant. */
+  /**
+   * The challenge's numbers, by name. A variant is one set of them, so that a retake needs other answers: with `rate:
+   * [5000, 50000]`, variant 0 has 5,000 and variant 1 has 50,000.
+   */
   readonly numbers: Readonly<Record<string, number | readonly number[]>>;
   readonly seconds: number;
   /** The thread count of each service that users wait for. */
@@ -134,7 +151,7 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   readonly harms?: Readonly<Record<string, Readonly<Partial<Record<GoalKind, GoalWords>>>>>;
   readonly incident?: Incident;
   readonly spike?: Spike;
-  /** Why a mechanism is capped or left out. */
+  /** The author's reason why a mechanism is capped or left out, which the candidate reads if they try it. */
   readonly because: Readonly<Partial<Record<MechanismId, string>>>;
   /** The mechanisms that give wrong answers here, so that adding one breaks it. */
   readonly rulesOut?: readonly MechanismId[];
@@ -148,11 +165,16 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   };
 }
 
-/** A target box, which the candidate names in their drawing. */
+/**
+ * A box that a challenge is about, described by its job because the author can't know the drawing. We ask, for example,
+ * "Which box keeps the stock?", and the box that the candidate names gets the limits in `takes`.
+ */
 export interface Target {
   readonly id: string;
   readonly ask: string;
+  /** The roles that can do the job, the likeliest first. */
   readonly by: readonly Role[];
+  /** The terms in a label that make us propose its box. */
   readonly words: readonly string[];
   /** The id of the box that we propose, whatever its words. */
   readonly proposed?: string;
@@ -162,8 +184,12 @@ export interface Target {
   readonly takes: Capacity;
   /** How long a call keeps its slot in a bulkhead, if the goals don't count that time. */
   readonly callSeconds?: Amount;
-  /** The id of the target on which its work lands. Its limits are then that box's, and it only waits for them. */
+  /**
+   * The id of the target that really has these limits. For example, fan-out workers are only as fast as the feed store
+   * takes their writes, so the run limits the workers, but the result names the store.
+   */
   readonly landsOn?: string;
+  /** The limits that replace `takes` if the box is a cache. */
   readonly inMemory?: Capacity;
   /** Other limits that apply if the box meets one of these needs. The first that fits decides. */
   readonly instead?: readonly (Omit<Need, 'what'> & { readonly takes: Capacity })[];
@@ -192,11 +218,13 @@ export interface Capacity<Value = Amount> {
   readonly rate?: Value;
   readonly concurrency?: Value;
   readonly seconds?: Value;
+  /** The rate that a single key can take, however many servers there are. */
   readonly keyRate?: Value;
+  /** A provider's rate limit. Work beyond it is rejected, whereas work beyond `rate` waits. */
   readonly quota?: Value;
 }
 
-/** A decision that sets numbers, such as a partition key. */
+/** A design decision that a drawing may not show, such as a partition key. Each option defines some of the numbers. */
 export interface Choice {
   readonly id: string;
   readonly ask: string;
@@ -233,14 +261,17 @@ export interface Need {
   readonly unless: readonly string[];
 }
 
-/** An operation, with what its path has to reach. */
+/** A kind of request, such as "checkout". `from`, `reaches` and `fills` are ids of targets. */
 export interface Operation {
   readonly name: string;
   readonly does: 'reads' | 'writes';
   readonly words: readonly string[];
   readonly from?: string;
   readonly reaches: readonly string[];
-  /** The boxes that have no data unless its path brings it there. */
+  /**
+   * The targets that only get their data from this operation, such as a search index, so that its path has to pass
+   * them.
+   */
   readonly fills?: readonly string[];
   readonly hitRate?: Amount;
   readonly cachedBy?: readonly ('cdn' | 'cache' | 'local copy')[];
@@ -251,7 +282,9 @@ export interface Traffic extends Operation {
   readonly rate: Amount;
   /** The length of a burst. */
   readonly seconds?: Amount;
+  /** The share of its requests that go to one key. */
   readonly hot?: Amount;
+  /** The units of work that one request causes, by the id of a target, such as 200 feed writes for a post. */
   readonly work?: Readonly<Record<string, Amount>>;
   /** How many servers keep an in-process copy, which each fetches again when it expires. */
   readonly copies?: Amount;
@@ -259,6 +292,10 @@ export interface Traffic extends Operation {
   readonly lag?: Amount;
   /** Whether the operation has to visit every part of a split key. */
   readonly wholeKey?: boolean;
+  /**
+   * Whether it may be delayed or shed, as a backfill may. Beside such an operation, all others are urgent, and rate
+   * limits and bulkheads spare them.
+   */
   readonly mayWait?: boolean;
   /** Whether a rejected request comes back, so that a rate limit delays it. */
   readonly retries?: boolean;
@@ -271,15 +308,19 @@ export interface Traffic extends Operation {
 
 /** What an operation has to achieve. Times are in seconds. */
 export interface Goals {
+  /** The share of requests that may fail. */
   readonly errors?: Amount;
   readonly p99?: Amount;
+  /** How soon all of a request's work has to be finished, including the part behind a queue. */
   readonly done?: Amount;
   readonly rate?: Amount;
   /** A rate, which the candidate has to work out from a job's size and its deadline. */
   readonly total?: { readonly of: Amount; readonly within: Amount };
   /** The share by which the work for `rate`, `total` and `done` may take longer. */
   readonly slack?: number;
+  /** How soon a change has to show in this operation's answers. */
   readonly fresh?: Amount;
+  /** Whether every confirmed write has to survive. */
   readonly kept?: boolean;
 }
 
@@ -302,6 +343,7 @@ export interface GoalWords {
   readonly harm: string;
 }
 
+/** A fault that strikes one target. The code calls that box the struck one. */
 export interface Incident {
   readonly box: string;
   readonly fault: 'down' | 'slow' | 'failover';
@@ -319,7 +361,10 @@ export interface Spike {
   readonly work: Amount;
 }
 
-/** A design with its answers, which tests the challenge. */
+/**
+ * A design with its answers, with which the pack check tests the challenge: a tempting one has to break, and an
+ * alternative has to hold.
+ */
 export interface Proof extends Approach {
   readonly drawing: string;
 }

@@ -7,7 +7,10 @@ interface Read {
   readonly does: string;
 }
 
-/** A store that a read's path only reaches through the box that feeds it. */
+/**
+ * A store that a read's path only reaches through its feeder, the box that carries writes to it. In API → Kafka →
+ * Indexer → Search index, Kafka feeds the index, so a search needs an arrow of its own.
+ */
 export interface Fed {
   readonly feeder: Component;
   readonly store: Component;

@@ -16,12 +16,16 @@ import { linksIn, PathFinder } from './paths.ts';
 import { assignResponsibilities } from './responsibilities.ts';
 import type { Assignment } from './walkthrough.ts';
 
-/** The challenges' part of the walk-through. */
+/**
+ * What the walk-through has already asked for the challenges, such as "Which box keeps the stock?" A job that means the
+ * same box takes that answer.
+ */
 export interface Asked extends Pick<ChallengeSetup, 'questions' | 'paths'> {
   /** The names of its operations, including those that have no path yet. */
   readonly operations: readonly string[];
 }
 
+/** What the walk-through adds for the question's jobs, such as "keeps the orders". */
 export interface Jobs {
   /** What the check of the paths is told: the candidate's answers and paths, under the names that it knows. */
   readonly confirmed: Confirmations;

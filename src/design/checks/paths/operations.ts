@@ -8,6 +8,9 @@ import type { RawFinding } from './findings.ts';
 import { areTwins, linksIn, type PathFinder } from './paths.ts';
 import type { Walkthrough } from './walkthrough.ts';
 
+/**
+ * An operation with its path. If that misses a box of its jobs, we ask, and only the answer "no" makes it a finding.
+ */
 export interface Walked {
   readonly operation: WalkedOperation;
   readonly question?: DesignQuestion;

@@ -18,6 +18,7 @@ import { about } from '../../report/words.ts';
 import type { RawFinding } from './findings.ts';
 import type { Walkthrough } from './walkthrough.ts';
 
+/** A design at the question's load. If the drawing says "API" without a count, we choose one that carries the load. */
 export interface Scale {
   /** The model with `counts` applied. */
   readonly model: RunnableModel;

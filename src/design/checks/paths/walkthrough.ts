@@ -11,6 +11,7 @@ export interface Walkthrough {
   readonly answers: Confirmations['answers'];
 }
 
+/** Which box does one job. For the job "keeps the orders", that may be the candidate's "Orders DB". */
 export interface Assignment {
   readonly responsibility: Responsibility;
   /** The question's answer says whether the drawing or the candidate has settled the assignment. */
@@ -21,6 +22,6 @@ export interface Assignment {
   readonly isCertain: boolean;
   /** Whether the candidate has named a kind of box that we don't know in this role. */
   readonly isUnusual?: true;
-  /** The component at which the drawing says that nothing has the responsibility. */
+  /** The box at which the drawing itself says that the job isn't done. The finding about the gap points at it. */
   readonly deniedAt?: Component | undefined;
 }

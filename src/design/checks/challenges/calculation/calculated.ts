@@ -73,7 +73,10 @@ function isThrottled(binding: Binding, box: Component, { stops }: Route): boolea
   return isServerless(box) && isCalculable(binding, box) && stops.some((stop) => stop.box === box && !stop.buffer);
 }
 
-/** A box whose size is judged also has to take a burst in time, and all that the candidate's own limit lets in. */
+/**
+ * A box whose size is judged also has to take a burst in time, and all that the candidate's own rate limit lets in.
+ * Otherwise a fleet that is too small would pass, because its backlog only misses a goal after the run.
+ */
 function isSizedFor(binding: Binding, box: Component, route: Route): boolean {
   const { seconds, hot } = route.traffic;
   const isStated = seconds !== undefined || (limitOn(binding, route) < Infinity && hot === undefined);
@@ -81,7 +84,10 @@ function isSizedFor(binding: Binding, box: Component, route: Route): boolean {
   return isStated && !hasPriority && binding.targetsAt(box).some(({ sized }) => sized) && isCalculable(binding, box);
 }
 
-/** Whether the demand is what reaches a box. A guard, a pool of consumers or a shared paced queue lets less through. */
+/**
+ * Whether the calculated demand is what really reaches a box. A mechanism that sheds, a pool of consumers or a shared
+ * queue with a rate limit lets less through, and only a run can tell how much.
+ */
 export function isCalculable(binding: Binding, box: Component): boolean {
   const before = binding.stops.filter((stop) => stop.box === box).flatMap(chainTo);
   if (before.length === 0 || isGuarded(binding, box)) return false;
@@ -90,7 +96,7 @@ export function isCalculable(binding: Binding, box: Component): boolean {
   return !isHeldBack(binding, box) || urgent.every((stop) => binding.effectAt(stop.box).pace === undefined);
 }
 
-/** The load on a box's hot key, as a share of what its parts can take together. */
+/** The load on a box's hot key, as a share of what its parts can take together. Above 1, the key is overloaded. */
 export function heatOf(binding: Binding, box: Component): number {
   return demandAt(binding, box).hotLoad / keyCeilingOf(binding, box);
 }
@@ -215,7 +221,10 @@ export function measureFreshness(binding: Binding): readonly Measurement[] {
   });
 }
 
-/** The smallest count that carries the load is never too large. */
+/**
+ * Whether a box is below its least utilization. The smallest count that carries the load never is, since no other would
+ * pass.
+ */
 export function hasIdleServers(
   binding: Binding,
   { id, utilization: { atLeast = 0, below = 1 } = {} }: Target,

@@ -24,7 +24,7 @@ export interface Arrivals {
   readonly spread: number;
 }
 
-/** Units of work a second. */
+/** The calculated units of work a second at a box. 100 posts a second with 200 followers each are a load of 20,000. */
 export interface Demand {
   readonly load: number;
   /** The part of the load that is for the hot key. */

@@ -17,8 +17,9 @@ export function measureGuards(binding: Binding): readonly Measurement[] {
 }
 
 /**
- * Finds the guards that are too tight. An incident's traffic is that of a normal day, so a guard has to let it through
- * while nothing is broken, wherever it sits.
+ * Finds the guards that are too tight. A guard is a mechanism that rejects or gives up calls, such as a timeout. A
+ * timeout of 1 ms would contain any incident, so a guard also has to let the same traffic through while nothing is
+ * broken.
  */
 export function findTightGuards(binding: Binding): readonly Cause[] {
   if (!binding.struck) return [];

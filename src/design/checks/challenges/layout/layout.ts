@@ -131,7 +131,7 @@ export class Layout {
     return this.numbers.ofCapacity(stated.reduce((first, next) => ({ ...next, ...first }), {}));
   }
 
-  /** The box that a box's limits really belong to: the one on which its work lands, or else itself. */
+  /** The box that really has a box's limits: the one that its target's `landsOn` names, or else itself. */
   bearerOf(box: Component): Component {
     const [bearer] = this.targetsAt(box).flatMap(({ landsOn = '' }) => this.targets.get(landsOn) ?? []);
     return bearer ?? box;

@@ -4,7 +4,7 @@ import type { Component, DesignModel } from '../../../drawing/model/model.ts';
 import { replicasOf } from '../../../run/routes.ts';
 import { areTwins } from '../../paths/paths.ts';
 
-/** Boxes that share a target's load. The first stands for all in a run. */
+/** The boxes that share one target's load, such as "Replica A" and "Replica B". The first stands for all in a run. */
 export type Tier = readonly Component[];
 
 interface Walked {

@@ -13,6 +13,11 @@ import { withReversedArrows, propose } from './proposal.ts';
 
 const WORKFLOW_ENGINES = ['temporal', 'cadence', 'step functions', 'durable functions', 'camunda', 'workflow engine'];
 
+/**
+ * One operation's way through the drawing. Suppose "checkout" visits Users, API, Audit log and Orders DB, and the
+ * database is the target. Then `walked` has all four, whereas `stops` lacks the audit log, because the challenge states
+ * no limit for it, so it can't decide the run.
+ */
 export interface Route<Of extends Operation = Traffic> {
   readonly traffic: Of;
   /** The ids of its boxes in order, as the candidate has named them or we propose them. A box can come again. */
@@ -29,17 +34,22 @@ export interface Route<Of extends Operation = Traffic> {
   readonly fed: Fed | undefined;
 }
 
+/** One call on a route. It lacks an arrow if the candidate has named a path that they haven't drawn. */
 export interface Hop extends Link {
   readonly isDrawn: boolean;
 }
 
+/** A box on a route, with the way on which the request got there. The stops of a route form a tree of calls. */
 export interface Stop {
   readonly box: Component;
   /** The stop that calls this one. The operation's first stop has none. */
   readonly caller?: Stop;
   /** Whether the drawing lacks the arrow from its caller. */
   readonly isUndrawn?: boolean;
-  /** The queue, or the table that is polled, where the work last waited. Missing while a user waits for it. */
+  /**
+   * The queue, or the table that is polled, where the work last waited. In API → SQS → Worker → DB, that is SQS for
+   * both the worker and the database. It's missing while a user waits for the box.
+   */
   readonly buffer?: Component | undefined;
 }
 

@@ -10,6 +10,7 @@ import { isConcurrencyLimit } from '../mechanisms/registry.ts';
 import type { Route } from '../layout/routes.ts';
 import type { Testbed } from '../run/testbed.ts';
 
+/** A finished run, with all that the verdict and the playback read from it. */
 export interface Run {
   readonly binding: Binding;
   readonly testbed: Testbed;

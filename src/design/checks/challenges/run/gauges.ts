@@ -13,7 +13,10 @@ import { spikeOf, type PlacedSpike } from '../calculation/spike.ts';
 import { usersId, type Testbed } from './testbed.ts';
 import { ONSET, turnsOf } from './timeline.ts';
 
-/** Rates are for a second. A box with a stated limit counts in the unit of that limit, and any other one in requests. */
+/**
+ * What one box did in one second. A box with a stated limit counts in the unit of that limit, such as feed writes, so
+ * that it can be compared with the limit. Any other box counts requests.
+ */
 export interface Gauge {
   /** The box's throughput. */
   readonly rate: number;
@@ -28,6 +31,7 @@ export interface Gauge {
   /** The retries among the calls to the box. */
   readonly retries: number;
   readonly timeouts: number;
+  /** The calls to the box that are in flight. */
   readonly open: number;
 }
 

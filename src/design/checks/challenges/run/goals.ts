@@ -19,7 +19,7 @@ import { counterId, type Route } from '../layout/routes.ts';
 import { levelOf } from './sampling.ts';
 import { spanOf, steadyFrom } from './timeline.ts';
 
-/** How one goal stands, for the playback. */
+/** How one goal stands at one second of the run, such as "12% errors" for "checkout". */
 export interface Reading extends GoalReading {
   readonly kind: ServiceLevel['kind'] | 'throughput' | 'utilization' | 'capacity' | 'fresh' | 'kept' | 'guard';
   /** The boxes that the playback marks if it's missed. */
@@ -32,14 +32,14 @@ export interface Reading extends GoalReading {
   readonly harm?: string;
 }
 
-/** A sentence of the result, with the goals that it is about. */
+/** One sentence of the result, such as that on all goals of "checkout", with the goals that it is about. */
 export interface Measurement {
   readonly isMet: boolean;
   readonly sentence: string;
   readonly readings: readonly Reading[];
 }
 
-/** A reason for missed goals. */
+/** A reason for missed goals, such as "Orders DB could take only 500 writes a second, so work piled up." */
 export interface Cause {
   readonly box: Component;
   readonly sentence: string;

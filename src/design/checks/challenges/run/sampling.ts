@@ -9,6 +9,7 @@ import { meanOf } from '../../../report/trial.ts';
 const CHANCE = 3;
 const CHANGE = 4;
 
+/** How a series was sampled. If 12,000 simulated requests stand for 1.2 million, each has a weight of 100. */
 export interface Sample {
   /** How much one simulated request adds to a second's value. */
   readonly weight: number;

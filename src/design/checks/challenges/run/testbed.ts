@@ -55,6 +55,10 @@ const UNLIMITED: Partial<Settings> = {
   timeout: NEVER,
 };
 
+/**
+ * The engine's design for a challenge. Besides the drawn boxes, it has hidden ones for what the engine can only model
+ * as a box: a rate limit at a gateway, for example, is a limiter in front of it, whose host is the gateway.
+ */
 export class Testbed {
   readonly design: Design;
   /** Maps the id of a box that isn't drawn, such as a rate limiter, to the drawn box that it is part of. */

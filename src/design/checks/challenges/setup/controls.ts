@@ -20,10 +20,16 @@ interface Setting {
   readonly name: SettingName;
   /** The value that the run takes. It is missing where that can only be the drawing's. */
   readonly value?: Value | undefined;
-  /** The id of the question, or of the mechanism at its box, that states the same fact. */
+  /**
+   * The id of the question or the use that states the same thing, such as "timeout stripe". Editing the setting takes
+   * back that answer, because the two would otherwise contradict each other.
+   */
   readonly fact?: string;
 }
 
+/**
+ * A setting that the whiteboard offers on a box or an arrow during a challenge, such as the timeout on API → Stripe.
+ */
 export interface Control extends Setting {
   readonly target: Target;
 }

@@ -13,6 +13,10 @@ import { callsOf, listControls, readsDottedArrows, type Call, type Control } fro
 import { tellGivenAt } from './limits.ts';
 import { MECHANISMS } from '../mechanisms/registry.ts';
 
+/**
+ * Something that the drawing states and the run ignores, such as a hit rate. We name it, so that a pass doesn't seem to
+ * cover it.
+ */
 export interface Untested {
   /** What wasn't tested, as a noun phrase such as "the hit rate". Only the author's own words are in quotes. */
   readonly what: string;
