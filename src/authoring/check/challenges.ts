@@ -6,11 +6,11 @@ import {
   isRunChallenge,
   variantsOf,
   type ChallengeInput,
-  type Proof,
+  type ProofDesign,
   type RunChallenge,
 } from '../../design/checks/challenges/challenge.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
-import type { Conclusion, Result } from '../../design/checks/check.ts';
+import type { Conclusion, CheckResult } from '../../design/checks/check.ts';
 import { withAmounts } from './amounts.ts';
 import { playBlindly } from './blind-play.ts';
 import { findUnfairness } from './fairness.ts';
@@ -62,7 +62,7 @@ function acceptedFor({ estimate }: RunChallenge, estimates: readonly Estimate[])
  */
 export function buildChallengeCases(challenge: RunChallenge, solution: string | undefined): readonly ChallengeCase[] {
   const { tempting, alternative } = challenge.proofs ?? {};
-  const designs: readonly (readonly [string, Proof | undefined, ChallengeCase['expected']])[] = [
+  const designs: readonly (readonly [string, ProofDesign | undefined, ChallengeCase['expected']])[] = [
     ['The tempting design', tempting, 'broke'],
     [SOLUTION, solution === undefined ? undefined : { ...AS_DRAWN, drawing: solution }, 'held'],
     ['The alternative', alternative, 'held'],
@@ -134,7 +134,7 @@ async function checkBlindPlay({ challenge, file, at }: PackChallenge, pool: Pool
 async function play(
   { text, challenge, variant, approach }: ChallengeInput,
   pool: Pool,
-): Promise<Result<'load' | 'incident'> | undefined> {
+): Promise<CheckResult<'load' | 'incident'> | undefined> {
   const submission = { text, variant, approaches: { [challenge.id]: approach }, isConfirmed: true };
   return (await pool.assess(submission, [challenge]))?.results[0];
 }

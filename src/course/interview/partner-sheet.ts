@@ -4,7 +4,7 @@ import { formatNumber } from '../../shared/util/numbers.ts';
 import { escapeXml } from '../../shared/util/xml.ts';
 import type { Challenge } from '../../design/checks/challenges/challenge.ts';
 import { tellGoals } from '../../design/checks/challenges/run/goals.ts';
-import { Numbers } from '../../design/checks/challenges/layout/numbers.ts';
+import { ChallengeNumbers } from '../../design/checks/challenges/layout/numbers.ts';
 import type { Approach, Dive, Probe } from '../pack/deep-dives/dive.ts';
 import { renderSnippet } from '../pack/markdown/markdown.ts';
 import { printablePage } from '../pack/markdown/printable-page.ts';
@@ -83,7 +83,7 @@ function scriptOf(challenge: Challenge, { conditions }: WrittenQuestion, dives: 
   const coaching = [`Hint: ${challenge.hint}`, `Ask what their solution costs. A good answer: ${challenge.cost}`];
   if (challenge.kind === 'race') return conditions?.flow ? [`Say: ${conditions.flow.ask}`, ...coaching] : [];
   const { situation, traffic, boxes, choices } = challenge;
-  const numbers = new Numbers(challenge, 0);
+  const numbers = new ChallengeNumbers(challenge, 0);
   return [
     `Say: ${numbers.fill(situation)}`,
     ...traffic.flatMap((each) => tellGoals(each, numbers)).map((goal) => `Goal: ${goal}`),

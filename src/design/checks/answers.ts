@@ -5,22 +5,26 @@
 import { AS_DRAWN, MECHANISM_IDS, type Approach, type ChallengeSetup } from '../../shared/contract/design/challenge.ts';
 import type { DesignQuestion } from '../../shared/contract/design/judgment.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import type { Check, Result } from './check.ts';
+import type { Check, CheckResult } from './check.ts';
 
 /** For example, `{ 'hot-key.split db': '20' }` splits a key of the box `db` in the challenge `hot-key`. */
-export type Answers = Readonly<Record<string, string>>;
+export type FlatAnswers = Readonly<Record<string, string>>;
 
 const PATH = 'path ';
 
 /** The answers as `Submission.approaches`. */
-export function approachesFrom(answers: Answers, checks: readonly Check[]): Record<string, Approach> {
+export function approachesFrom(answers: FlatAnswers, checks: readonly Check[]): Record<string, Approach> {
   const approachTo = ({ id, kind }: Check): Approach =>
     kind === 'paths' ? { ...AS_DRAWN, answers } : parseApproach(answersTo(id, answers));
   return Object.fromEntries(checks.map((check) => [check.id, approachTo(check)]));
 }
 
 /** @throws UserError for an answer that no check has taken */
-export function refuseStrayAnswers(answers: Answers, checks: readonly Check[], results: readonly Result[]): void {
+export function refuseStrayAnswers(
+  answers: FlatAnswers,
+  checks: readonly Check[],
+  results: readonly CheckResult[],
+): void {
   const played = results.filter((result) => result.kind === 'load' || result.kind === 'incident');
   for (const { id, setup } of played) {
     const isUnchecked = setup.questions.some(({ kind, answer }) => kind === 'box' && !answer);
@@ -52,7 +56,7 @@ export function optionsOf({ options }: Pick<DesignQuestion, 'options'>): string 
 
 type Entry = readonly [key: string, value: string];
 
-function answersTo(check: string, answers: Answers): readonly Entry[] {
+function answersTo(check: string, answers: FlatAnswers): readonly Entry[] {
   const own = Object.entries(answers).filter(([id]) => id.startsWith(`${check}.`));
   return own.map(([id, value]) => [id.slice(check.length + 1), value]);
 }

@@ -23,9 +23,9 @@ interface Kinds {
 export type CheckKind = keyof Kinds;
 export type Check<Kind extends CheckKind = CheckKind> = Kinds[Kind][0];
 /** What the code of a kind of check returns. */
-export type Found<Kind extends CheckKind> = Conclusion & Kinds[Kind][1];
-export type Result<Kind extends CheckKind = CheckKind> = {
-  [Each in Kind]: Pick<Heading, 'id' | 'title'> & { readonly kind: Each } & Found<Each>;
+export type CheckOutput<Kind extends CheckKind> = Conclusion & Kinds[Kind][1];
+export type CheckResult<Kind extends CheckKind = CheckKind> = {
+  [Each in Kind]: Pick<Heading, 'id' | 'title'> & { readonly kind: Each } & CheckOutput<Each>;
 }[Kind];
 
 interface Heading {
@@ -108,10 +108,10 @@ export interface Submission {
 }
 
 /** What the code of a check gets besides the check. */
-export interface Context extends Required<Omit<Submission, 'approaches'>> {
+export interface CheckContext extends Required<Omit<Submission, 'approaches'>> {
   readonly approach: Approach;
   /** The results so far. */
-  readonly earlier: readonly { readonly check: Check; readonly result: Result }[];
+  readonly earlier: readonly { readonly check: Check; readonly result: CheckResult }[];
   readonly onProgress: (progress: Progress) => void;
 }
 

@@ -1,20 +1,20 @@
 /** One of a question's tests by itself, with a result that is short enough for an interviewer who is waiting for it. */
 import { tellCombination, tellOtherBreaches, type FlowReport } from '../../shared/contract/flow/report.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { optionsOf, type Answers } from './answers.ts';
-import type { Check, Result } from './check.ts';
+import { optionsOf, type FlatAnswers } from './answers.ts';
+import type { Check, CheckResult } from './check.ts';
 
 type TestKind = 'load' | 'incident' | 'race';
 
-export type Test = Check<TestKind>;
+export type RunnableCheck = Check<TestKind>;
 
-const isTest = (check: Check): check is Test => ['load', 'incident', 'race'].includes(check.kind);
+const isTest = (check: Check): check is RunnableCheck => ['load', 'incident', 'race'].includes(check.kind);
 
 /**
  * Finds a load, an incident or a race by its id or title. `assess` runs it without the question's other checks.
  * @throws UserError that lists the tests
  */
-export function findTest(checks: readonly Check[], name: string): Test {
+export function findTest(checks: readonly Check[], name: string): RunnableCheck {
   const tests = checks.filter(isTest);
   const wanted = name.trim().toLowerCase();
   const test = tests.find(({ id, title }) => [id, title].some((each) => each.toLowerCase() === wanted));
@@ -24,13 +24,13 @@ export function findTest(checks: readonly Check[], name: string): Test {
 }
 
 /** The answers to a test's own questions. */
-export const answersFor = ({ id }: Check, answers: Answers): Answers =>
+export const answersFor = ({ id }: Check, answers: FlatAnswers): FlatAnswers =>
   Object.fromEntries(Object.entries(answers).filter(([key]) => key.startsWith(`${id}.`)));
 
 const OUTCOMES = { held: 'held', broke: 'broke', open: 'not checked', unchecked: 'not checked' } as const;
 
 /** The outcome, its cause, and what the test has left out or still has to know. */
-export function tellTest(result: Result<TestKind>): string {
+export function tellTest(result: CheckResult<TestKind>): string {
   const heading = `${result.title}: ${OUTCOMES[result.outcome]}.`;
   if (result.kind === 'race') return [`${heading} ${result.fact}`, ...linesOfRace(result.report)].join('\n');
   const { id, fact, outcome, basis, sizing, remarks = [], notes, setup } = result;

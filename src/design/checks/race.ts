@@ -3,9 +3,9 @@ import { passes, type FlowReport } from '../../shared/contract/flow/report.ts';
 import { findFlowBlocks } from '../drawing/reading/flow-blocks.ts';
 import { examineFlows, examineTask } from '../flow/examine.ts';
 import { buildPlacement, explainUnfitStore } from './challenges/race/placement.ts';
-import type { Conclusion, Context, Found, RaceCheck } from './check.ts';
+import type { Conclusion, CheckContext, CheckOutput, RaceCheck } from './check.ts';
 
-export function checkRace(check: RaceCheck, { text, approach }: Context): Found<'race'> {
+export function checkRace(check: RaceCheck, { text, approach }: CheckContext): CheckOutput<'race'> {
   const { task, limits } = check;
   const [first, ...others] = findFlowBlocks(text);
   const flows =

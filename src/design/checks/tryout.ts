@@ -23,7 +23,7 @@ import { checkUp, tellCheckup, type Checkup } from '../report/overview.ts';
 import { requestGoalsOf } from '../report/trial.ts';
 import { announcer, bearableLoad, tellIncident } from '../report/what-breaks.ts';
 import { withPlainLabels } from '../report/words.ts';
-import type { Context, Found, TryoutCheck } from './check.ts';
+import type { CheckContext, CheckOutput, TryoutCheck } from './check.ts';
 import { generalConditions } from './general-conditions.ts';
 
 /** Seconds after a repair in which the last requests that it hit time out. */
@@ -50,7 +50,10 @@ const STRIKES: Readonly<Record<FailureName, readonly [string, (part: Part) => bo
 };
 
 /** After a check of the paths, the tryout runs the drawing with those paths, and with servers for the load. */
-export function checkTryout({ conditions }: TryoutCheck, { text, earlier, onProgress }: Context): Found<'tryout'> {
+export function checkTryout(
+  { conditions }: TryoutCheck,
+  { text, earlier, onProgress }: CheckContext,
+): CheckOutput<'tryout'> {
   const [sized = text] = earlier.flatMap(({ result }) => (result.kind === 'paths' && result.judgment.text) || []);
   try {
     const tryout = tryOut(sized, conditions ?? generalConditions(text), onProgress);

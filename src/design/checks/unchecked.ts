@@ -9,11 +9,11 @@ import { settingsUsedBy } from '../drawing/reading/statements.ts';
 import { formatPhrase } from '../drawing/reading/values.ts';
 import { amountIn } from './challenges/binding/drawn-uses.ts';
 import { MECHANISMS } from './challenges/mechanisms/registry.ts';
-import type { Result } from './check.ts';
+import type { CheckResult } from './check.ts';
 
 const EXAMPLE_AMOUNT = 20;
 
-export function uncheckedIn(text: string, results: readonly Result[]): readonly string[] {
+export function uncheckedIn(text: string, results: readonly CheckResult[]): readonly string[] {
   const model = readModel(text);
   if (!model.design) return [];
   const unread = readDesign(text).problems.map(({ line, message }) => `Line ${line + 1}. ${message}`);

@@ -1,6 +1,6 @@
 /** The one rule that turns the results of checks into a verdict. */
 import { isUnconfirmedImport } from '../drawing/reading/checks.ts';
-import type { Conclusion, Result } from './check.ts';
+import type { Conclusion, CheckResult } from './check.ts';
 
 export interface Verdict {
   /** `sound` says that no check has found a flaw, and not that the design has none. */
@@ -27,7 +27,7 @@ export function verdictOf(results: readonly Conclusion[]): Verdict {
 }
 
 /** Until somebody has confirmed an import, even its boxes and arrows are only our reading. */
-export function withDoubtAboutImport(result: Result, text: string): Result {
+export function withDoubtAboutImport(result: CheckResult, text: string): CheckResult {
   if (!isFlaw(result) || !isUnconfirmedImport(text)) return result;
   const reason = 'We may have misread the imported drawing. Confirm the items to check, and delete their comments.';
   return { ...result, basis: 'read', reason };

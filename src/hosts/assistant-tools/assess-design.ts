@@ -3,10 +3,10 @@ import * as v from 'valibot';
 import { UserError } from '../../shared/util/user-error.ts';
 import { checksOf } from '../../course/pack/design-questions/checks.ts';
 import type { DistributedSystemsTopic } from '../../course/pack/model.ts';
-import { approachesFrom, refuseStrayAnswers, type Answers } from '../../design/checks/answers.ts';
+import { approachesFrom, refuseStrayAnswers, type FlatAnswers } from '../../design/checks/answers.ts';
 import type { Assessment } from '../../design/checks/assess.ts';
 import { OWN_CHECKS, type Check } from '../../design/checks/check.ts';
-import { answersFor, findTest, tellTest, type Test } from '../../design/checks/one-test.ts';
+import { answersFor, findTest, tellTest, type RunnableCheck } from '../../design/checks/one-test.ts';
 import { readDesign } from '../../design/drawing/reading/read-design.ts';
 import { buildCapacityReport } from '../../design/report/capacity/report.ts';
 import { findCaveats } from '../../design/report/caveats.ts';
@@ -83,7 +83,7 @@ Always pass on what is listed under "Not checked".`,
   },
 });
 
-async function runTest(text: string, test: Test, given: Answers, pool: DesignPool) {
+async function runTest(text: string, test: RunnableCheck, given: FlatAnswers, pool: DesignPool) {
   const answers = answersFor(test, given);
   const assessment = await pool.assess({ text, approaches: approachesFrom(answers, [test]) }, [test]);
   if (!assessment) return TIME_IS_UP;

@@ -4,12 +4,12 @@ import { counts, type Finding, type Judgment, type WalkedOperation } from '../..
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { optionsOf } from '../../design/checks/answers.ts';
 import type { Assessment } from '../../design/checks/assess.ts';
-import type { Result } from '../../design/checks/check.ts';
+import type { CheckResult } from '../../design/checks/check.ts';
 import { checksIn } from '../../design/drawing/reading/checks.ts';
 import { readDesign } from '../../design/drawing/reading/read-design.ts';
 import { tellFlow } from './flow-report.ts';
 
-type Played = Result<'load' | 'incident'>;
+type Played = CheckResult<'load' | 'incident'>;
 
 const HEADLINES = { sound: 'Complete', flawed: 'Flawed', open: 'Undecided' } as const;
 
@@ -103,7 +103,7 @@ export function tellAssessment(text: string, assessment: Assessment): string {
   ].join('\n');
 }
 
-function tellRun(result: Result): readonly string[] {
+function tellRun(result: CheckResult): readonly string[] {
   const goals = result.kind === 'goals' ? result.overview.goals : [];
   return [result.fact, ...goals.map(({ title, isMet, seen }) => `${isMet ? '✓' : '✗'} ${title}. ${seen}`)];
 }

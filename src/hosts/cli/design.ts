@@ -14,7 +14,7 @@ import { whyOtherDiagram } from '../../design/drawing/reading/parser.ts';
 import { readDesign } from '../../design/drawing/reading/read-design.ts';
 import type { DesignReading, Reading } from '../../design/drawing/reading/reading.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
-import { FLOWS, OWN_CHECKS, type Result } from '../../design/checks/check.ts';
+import { FLOWS, OWN_CHECKS, type CheckResult } from '../../design/checks/check.ts';
 import { parseArguments } from './arguments.ts';
 import { INTERRUPTED, type CommandContext } from './command-context.ts';
 import { comparisonAsJson, reportAsJson } from './design-json.ts';
@@ -140,7 +140,7 @@ export async function runDesign(args: readonly string[], context: CommandContext
     // A comparison puts both designs under the goals of the first.
     for (const { text } of found) assessments.push(await pool.assess({ text }, other ? [FLOWS] : OWN_CHECKS));
     if (assessments.includes(undefined)) return INTERRUPTED;
-    const results = assessments.map((assessment): readonly Result[] => assessment!.results);
+    const results = assessments.map((assessment): readonly CheckResult[] => assessment!.results);
     const goals = results[0]!.find((result) => result.kind === 'goals');
     let isMet = goals?.overview.meetsGoals;
     if (!goals) isMet = await compare(one, other!, values, pool, context);

@@ -2,8 +2,8 @@
 import { checksOf, checksWithTryoutOf } from '../../course/pack/design-questions/checks.ts';
 import { approachesFrom, refuseStrayAnswers } from '../../design/checks/answers.ts';
 import type { Assessment } from '../../design/checks/assess.ts';
-import type { Result } from '../../design/checks/check.ts';
-import { answersFor, findTest, tellTest, type Test } from '../../design/checks/one-test.ts';
+import type { CheckResult } from '../../design/checks/check.ts';
+import { answersFor, findTest, tellTest, type RunnableCheck } from '../../design/checks/one-test.ts';
 import { assessmentAsJson, judgmentIn, tellAssessment } from './assessment-report.ts';
 import { INTERRUPTED, type CommandContext } from './command-context.ts';
 import { findDesignQuestion } from './design-question.ts';
@@ -69,7 +69,7 @@ export async function judgeDrawings(
       : assessed
           .map(
             ({ name, text, assessment }) =>
-              `${name}: ${test ? tellTest(assessment.results[0] as Result<Test['kind']>) : tellAssessment(text, assessment)}`,
+              `${name}: ${test ? tellTest(assessment.results[0] as CheckResult<RunnableCheck['kind']>) : tellAssessment(text, assessment)}`,
           )
           .join('\n\n'),
   );

@@ -2,7 +2,7 @@
 import type { Approach } from '../../../shared/contract/design/challenge.ts';
 import type { FieldRef } from '../../../shared/contract/design/fields.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
-import { Layout } from '../../../design/checks/challenges/layout/layout.ts';
+import { ChallengeLayout } from '../../../design/checks/challenges/layout/layout.ts';
 import { followApproach, followDrawing } from '../../../design/checks/challenges/setup/reconcile.ts';
 import { obstacleOnPaths } from '../../../design/checks/challenges/setup/setup.ts';
 import type { DrillContent, DrillDesign } from '../../pack/design-drills/drill.ts';
@@ -20,7 +20,7 @@ export function restate({ test }: DrillContent, { text }: DrillDesign, approach:
 
 /** A drill only lets the learner choose among complete paths, so one that no longer fits yields to our proposal. */
 function withoutBlockedPaths(challenge: RunChallenge, { text, approach }: DrillDesign): DrillDesign {
-  const routes = new Layout({ text, approach, challenge, variant: 0 }).paths;
+  const routes = new ChallengeLayout({ text, approach, challenge, variant: 0 }).paths;
   const blocked = routes.filter((route) => obstacleOnPaths([route]) !== undefined).map(({ traffic }) => traffic.name);
   const paths = Object.entries(approach.paths).filter(([operation]) => !blocked.includes(operation));
   return { text, approach: { ...approach, paths: Object.fromEntries(paths) } };

@@ -1,6 +1,6 @@
 /** The paths that an operation can take through a learner's drawing, such as through either of two queues. */
 import type { Settings } from '../../../shared/contract/course/drill.ts';
-import type { Layout } from '../../../design/checks/challenges/layout/layout.ts';
+import type { ChallengeLayout } from '../../../design/checks/challenges/layout/layout.ts';
 import { chainTo, type Route } from '../../../design/checks/challenges/layout/routes.ts';
 import { holdsData } from '../../../design/drawing/model/model.ts';
 
@@ -11,7 +11,7 @@ const MAX_OPTIONS = 8;
 const MAX_WAYS = 500;
 
 /** Lists the operations that have a choice. */
-export function listPathChoices(layout: Layout): Settings['paths'] {
+export function listPathChoices(layout: ChallengeLayout): Settings['paths'] {
   const tell = (way: Way): string => way.map((id) => layout.model.components.get(id)!.name).join(' → ');
   return layout.routes.flatMap((route) => {
     const goal = layout.targets.get(route.traffic.reaches.at(-1)!);
@@ -32,7 +32,7 @@ export function listPathChoices(layout: Layout): Settings['paths'] {
 }
 
 /** Finds the ways from `start` to `goal`, the shortest first. Only a write can go on from a store or a queue. */
-function findWays({ model }: Layout, { traffic }: Route, start: string, goal: string): readonly Way[] {
+function findWays({ model }: ChallengeLayout, { traffic }: Route, start: string, goal: string): readonly Way[] {
   const ways: Way[] = [[start]];
   for (const way of ways) {
     const last = way.at(-1)!;

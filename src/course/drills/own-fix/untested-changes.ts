@@ -12,7 +12,7 @@ import {
   findUntested,
   hasEnoughServers,
   tellUntested,
-  type Untested,
+  type UntestedItem,
 } from '../../../design/checks/challenges/setup/untested.ts';
 import { MECHANISMS, tellUse } from '../../../design/checks/challenges/mechanisms/registry.ts';
 import { askAboutProduct } from '../../../design/checks/unusual-boxes.ts';
@@ -71,7 +71,7 @@ function serializeRun(binding: Binding): string {
 }
 
 /** We can't know what free words mean. A new part of a label is unread if nothing changes when we take it back. */
-function findUnreadWords(given: Binding, own: Binding): readonly Untested[] {
+function findUnreadWords(given: Binding, own: Binding): readonly UntestedItem[] {
   const { text } = own.input;
   const summarize = (binding: Binding): string =>
     JSON.stringify([

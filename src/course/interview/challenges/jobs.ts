@@ -4,9 +4,9 @@ import { assumptionsIn, counts, isUnchecked, type Finding } from '../../../share
 import { assess } from '../../../design/checks/assess.ts';
 import type { PathsCheck } from '../../../design/checks/check.ts';
 import { conditionsFor } from '../../../design/checks/paths/check.ts';
-import { asQuestion, assignJobs, listOtherPaths, type Asked } from '../../../design/checks/paths/jobs.ts';
+import { asQuestion, assignJobs, listOtherPaths, type AskedForChallenges } from '../../../design/checks/paths/jobs.ts';
 import { idOfPathQuestion } from '../../../design/checks/paths/operations.ts';
-import type { Assignment } from '../../../design/checks/paths/walkthrough.ts';
+import type { JobAssignment } from '../../../design/checks/paths/walkthrough.ts';
 import { readModel } from '../../../design/drawing/model/read-model.ts';
 import type { WalkthroughFlaw, Job, Walked } from './walked.ts';
 
@@ -18,7 +18,12 @@ export interface JobsCheck {
 
 type Judged = Walked & Pick<ChallengeSetup, 'questions' | 'paths' | 'givens'>;
 
-export function judgeJobs({ check, asksAboutKeys }: JobsCheck, text: string, approach: Approach, asked: Asked): Judged {
+export function judgeJobs(
+  { check, asksAboutKeys }: JobsCheck,
+  text: string,
+  approach: Approach,
+  asked: AskedForChallenges,
+): Judged {
   const model = readModel(text);
   const conditions = conditionsFor(check, model);
   if (!conditions || model.components.size === 0)
@@ -42,7 +47,7 @@ export function judgeJobs({ check, asksAboutKeys }: JobsCheck, text: string, app
   };
 }
 
-function recordJob(assignment: Assignment, findings: readonly Finding[]): Job {
+function recordJob(assignment: JobAssignment, findings: readonly Finding[]): Job {
   const { id, does, remedy, topic } = assignment.responsibility;
   const own = findings.filter((finding) => finding.id === `${finding.kind} ${id}`);
   const doubt = own.find(isUnchecked);
@@ -52,7 +57,7 @@ function recordJob(assignment: Assignment, findings: readonly Finding[]): Job {
   return { id, does, standing, box, boxId, ...unfit, remedy, followUp: doubt?.followUp, topic };
 }
 
-function standingOf({ responsibility, question: { answer }, component, isUnusual }: Assignment): Job['standing'] {
+function standingOf({ responsibility, question: { answer }, component, isUnusual }: JobAssignment): Job['standing'] {
   if (!answer) return 'open';
   if (!component || isUnusual) return 'missing';
   return answer.source === 'drawing' || responsibility.evident.includes(component.role) ? 'drawn' : 'claimed';

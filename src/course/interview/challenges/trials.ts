@@ -12,7 +12,7 @@ import { setUpChallenge } from '../../../design/checks/challenges/setup/setup.ts
 import { setUpRace } from '../../../design/checks/challenges/race/placement.ts';
 import type { Race } from '../../../design/checks/challenges/race/race.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
-import type { Check, Result, Submission } from '../../../design/checks/check.ts';
+import type { Check, CheckResult, Submission } from '../../../design/checks/check.ts';
 import type { Heading } from './record.ts';
 import { failureOfRace } from './verdict.ts';
 
@@ -102,7 +102,7 @@ async function play(check: Check, input: TrialInput, pool: TrialPool): Promise<P
   return { outcome, fact: result.fact, notes: [], costs: [], ...detailsOf(result) };
 }
 
-function detailsOf(result: Result): Partial<PlayedTrial> {
+function detailsOf(result: CheckResult): Partial<PlayedTrial> {
   switch (result.kind) {
     case 'load':
     case 'incident': {

@@ -2,7 +2,7 @@
  * Through 0.4.0, a mock preselected an option from the candidate's drawing, estimates or data model, and didn't store
  * it. The review needs it to repeat the run.
  */
-import type { Choice, Option } from '../../../design/checks/challenges/challenge.ts';
+import type { DesignChoice, ChoiceOption } from '../../../design/checks/challenges/challenge.ts';
 import { setUpChallenge } from '../../../design/checks/challenges/setup/setup.ts';
 import { affirms, splitIntoClauses } from '../../../design/drawing/model/mentions.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
@@ -37,13 +37,13 @@ export function withPreselected(state: State, context: Context): State {
  * @returns the id of the only option that fits
  */
 export function propose(
-  { options }: Choice,
+  { options }: DesignChoice,
   estimates: ReadonlyMap<string, number>,
   dataModel: string,
 ): string | undefined {
   // In "partition key: user_id", the colon ends no clause.
   const clauses = splitIntoClauses(dataModel.replaceAll(':', ' '));
-  const only = (fits: (option: Option) => boolean): string | undefined => {
+  const only = (fits: (option: ChoiceOption) => boolean): string | undefined => {
     const fitting = options.filter(fits);
     return fitting.length === 1 ? fitting[0]!.id : undefined;
   };

@@ -5,10 +5,10 @@ import {
   isRunChallenge,
   variantsOf,
   type Challenge,
-  type Option,
+  type ChoiceOption,
   type RunChallenge,
 } from '../../../design/checks/challenges/challenge.ts';
-import { Numbers } from '../../../design/checks/challenges/layout/numbers.ts';
+import { ChallengeNumbers } from '../../../design/checks/challenges/layout/numbers.ts';
 import type { DeepDiveUse } from '../deep-dives/schema.ts';
 import type { Loading, ValidFile } from '../loading/loading.ts';
 import { parseYaml } from '../documents/yaml-document.ts';
@@ -156,13 +156,13 @@ function problemWithHarms({ harms = {}, traffic }: RunChallenge): Problem | unde
  * Computes the numbers for each variant and each combination of choices.
  * @throws UserError for an unknown name
  */
-function evaluateAllNumbers(challenge: RunChallenge): readonly Numbers[] {
-  let combinations: (readonly Option[])[] = [[]];
+function evaluateAllNumbers(challenge: RunChallenge): readonly ChallengeNumbers[] {
+  let combinations: (readonly ChoiceOption[])[] = [[]];
   for (const { options } of challenge.choices)
     combinations = combinations.flatMap((chosen) => options.map((option) => [...chosen, option]));
   return combinations.flatMap((chosen) =>
     Array.from({ length: variantsOf(challenge) }, (_, variant) => {
-      const numbers = new Numbers(challenge, variant);
+      const numbers = new ChallengeNumbers(challenge, variant);
       // Candidates see these texts and numbers before they choose.
       numbers.fill(challenge.situation);
       evaluate(numbers, [
@@ -180,14 +180,17 @@ function evaluateAllNumbers(challenge: RunChallenge): readonly Numbers[] {
   );
 }
 
-function evaluate(numbers: Numbers, groups: readonly Parameters<Numbers['define']>[0][]): readonly number[] {
+function evaluate(
+  numbers: ChallengeNumbers,
+  groups: readonly Parameters<ChallengeNumbers['define']>[0][],
+): readonly number[] {
   return groups.flatMap((group) => Object.values(group).map((amount) => numbers.of(amount)));
 }
 
 /** @throws UserError for an unknown name */
 function problemWithNumbers(
   { boxes, traffic, incident, spike, seconds, because }: RunChallenge,
-  numbers: Numbers,
+  numbers: ChallengeNumbers,
 ): Problem | undefined {
   for (const reason of Object.values(because)) numbers.fill(reason);
   const limits = boxes.flatMap(({ takes, inMemory, instead = [] }) =>

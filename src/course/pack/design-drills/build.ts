@@ -2,7 +2,7 @@
 import { AS_DRAWN } from '../../../shared/contract/design/challenge.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { RaceChallenge, RunChallenge } from '../../../design/checks/challenges/challenge.ts';
-import { Numbers } from '../../../design/checks/challenges/layout/numbers.ts';
+import { ChallengeNumbers } from '../../../design/checks/challenges/layout/numbers.ts';
 import { withSteps } from '../../../design/drawing/reading/flow-blocks.ts';
 import { changedDesign } from '../design-questions/design-questions.ts';
 import type { DataPath } from '../documents/document.ts';
@@ -37,7 +37,7 @@ export function buildDrill(written: WrittenDrill, scenario: Scenario, name: stri
   const { id, lesson, goal, fails, cause, breakHint } = written;
   const heading = { id, title, subject: problem, defining: false, hint: hint ?? '', cost, situation: '' };
   const test = buildTest(written, challenge, scenario, heading);
-  const fill = (text: string): string => (test.kind === 'race' ? text : new Numbers(test, 0).fill(text));
+  const fill = (text: string): string => (test.kind === 'race' ? text : new ChallengeNumbers(test, 0).fill(text));
   const asked = challenge && (challenge.kind === 'race' ? scenario.conditions?.flow?.ask : challenge.situation);
   return {
     drillId: id,

@@ -2,7 +2,7 @@
 import { AS_DRAWN } from '../../../shared/contract/design/challenge.ts';
 import type { FlowTask } from '../../../shared/contract/flow/flow.ts';
 import { capitalized } from '../../../shared/util/text.ts';
-import type { Challenge, Proof, RunChallenge } from '../../../design/checks/challenges/challenge.ts';
+import type { Challenge, ProofDesign, RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { withSteps } from '../../../design/drawing/reading/flow-blocks.ts';
 import type { DrillDesign, DrillFix } from './drill.ts';
 
@@ -24,7 +24,7 @@ const DESCRIPTION = /^\s*#\s*(?:\w+:\s+)?(.*?)\.?\s*\n/;
 
 export function deriveRunDesigns({ proofs }: RunChallenge, { design }: Scenario): Designs {
   if (!proofs) return { fixes: [] };
-  const designOf = ({ drawing, ...approach }: Proof): DrillDesign => ({ text: drawing, approach });
+  const designOf = ({ drawing, ...approach }: ProofDesign): DrillDesign => ({ text: drawing, approach });
   const alternative = { title: 'Another design', holds: true, design: designOf(proofs.alternative) };
   return { given: designOf(proofs.tempting), fixes: [...buildSolutionFix(design), alternative] };
 }

@@ -62,7 +62,7 @@ export interface ApproachRule {
  * What the review recommends after one particular mistake, in place of the challenge's own fix and question. For
  * example, a candidate who only miscounted the servers needs practice in estimation, and not another design.
  */
-export interface Remedy {
+export interface MistakeRemedy {
   readonly fix: string;
   readonly practice: QuestionRef;
 }
@@ -90,7 +90,7 @@ export interface RaceBoxes {
    */
   readonly sameAs?: Readonly<Record<string, string>>;
   /** The question about the tables, and the roles that can keep them, the likeliest first. */
-  readonly tables?: Partial<Pick<Target, 'ask' | 'by'>>;
+  readonly tables?: Partial<Pick<TargetBox, 'ask' | 'by'>>;
   /** The operations that run in the background. */
   readonly jobs?: readonly string[];
   /** The operations that call an outside service. */
@@ -103,7 +103,7 @@ export interface RaceChallenge extends Heading, Partial<Coaching>, Replacing, Ra
   /** The flow questions on the same idea as each operation, written as "topic/question". */
   readonly drills?: Readonly<Record<string, readonly string[]>>;
   /** The remedy for a flow that never makes its call after a crash. */
-  readonly skippedCall?: Remedy;
+  readonly skippedCall?: MistakeRemedy;
 }
 
 export interface DiveChallenge extends Heading, Replacing {
@@ -112,7 +112,7 @@ export interface DiveChallenge extends Heading, Replacing {
 }
 
 /** A number, the name of one of the challenge's numbers, or a product of those. */
-export type Amount = Factor | { readonly times: readonly Factor[]; readonly over?: readonly Factor[] };
+export type NumberExpression = Factor | { readonly times: readonly Factor[]; readonly over?: readonly Factor[] };
 type Factor = number | string;
 
 /** A challenge that is simulated on the drawing: a load, such as a hot key, or an incident, such as a slow provider. */
@@ -124,7 +124,7 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   /** The question of the same pack that Practice asks after a failure. */
   readonly practice?: QuestionRef;
   /** The remedy for a run in which only a count or a rate was wrong. */
-  readonly sizing?: Remedy;
+  readonly sizing?: MistakeRemedy;
   /**
    * The id of a question in the mock's estimation stage whose answer is a rate limit, such as how many seat holds a
    * second may reach the database. We propose that answer whenever the challenge needs the limit, so that nobody is
@@ -140,16 +140,16 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   readonly numbers: Readonly<Record<string, number | readonly number[]>>;
   readonly seconds: number;
   /** The thread count of each service that users wait for. */
-  readonly threads?: Amount;
+  readonly threads?: NumberExpression;
   /** Whether calls have the timeouts and retries that the drawing states. Otherwise no caller retries. */
   readonly callersRetry?: boolean;
-  readonly boxes: readonly Target[];
-  readonly choices: readonly Choice[];
+  readonly boxes: readonly TargetBox[];
+  readonly choices: readonly DesignChoice[];
   /** The operations with their loads, the most urgent first. */
-  readonly traffic: readonly Traffic[];
+  readonly traffic: readonly OperationLoad[];
   /** The author's words for the goals, by operation. */
   readonly harms?: Readonly<Record<string, Readonly<Partial<Record<GoalKind, GoalWords>>>>>;
-  readonly incident?: Incident;
+  readonly incident?: ChallengeIncident;
   readonly spike?: Spike;
   /** The author's reason why a mechanism is capped or left out, which the candidate reads if they try it. */
   readonly because: Readonly<Partial<Record<MechanismId, string>>>;
@@ -158,8 +158,8 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
   /** Whether only the outcome is wanted, from few requests and without a playback. */
   readonly isRough?: boolean;
   readonly proofs?: {
-    readonly tempting: Proof;
-    readonly alternative: Proof;
+    readonly tempting: ProofDesign;
+    readonly alternative: ProofDesign;
     /** Each variant's factor on the designs' numbers, by mechanism. */
     readonly scale?: Readonly<Partial<Record<MechanismId | 'ttl', readonly number[]>>>;
   };
@@ -169,7 +169,7 @@ export interface RunChallenge extends Heading, Coaching, Replacing {
  * A box that a challenge is about, described by its job because the author can't know the drawing. We ask, for example,
  * "Which box keeps the stock?", and the box that the candidate names gets the limits in `takes`.
  */
-export interface Target {
+export interface TargetBox {
   readonly id: string;
   readonly ask: string;
   /** The roles that can do the job, the likeliest first. */
@@ -178,12 +178,12 @@ export interface Target {
   readonly words: readonly string[];
   /** The id of the box that we propose, whatever its words. */
   readonly proposed?: string;
-  readonly needs?: Need;
+  readonly needs?: BoxRequirement;
   /** The id of a target that has to be another box. */
   readonly apartFrom?: string;
   readonly takes: Capacity;
   /** How long a call keeps its slot in a bulkhead, if the goals don't count that time. */
-  readonly callSeconds?: Amount;
+  readonly callSeconds?: NumberExpression;
   /**
    * The id of the target that really has these limits. For example, fan-out workers are only as fast as the feed store
    * takes their writes, so the run limits the workers, but the result names the store.
@@ -192,26 +192,26 @@ export interface Target {
   /** The limits that replace `takes` if the box is a cache. */
   readonly inMemory?: Capacity;
   /** Other limits that apply if the box meets one of these needs. The first that fits decides. */
-  readonly instead?: readonly (Omit<Need, 'what'> & { readonly takes: Capacity })[];
+  readonly instead?: readonly (Omit<BoxRequirement, 'what'> & { readonly takes: Capacity })[];
   /** Whether the interviewer judges the box's headroom and cost. */
   readonly sized?: boolean;
   /** Hard bounds on utilization, outside of which the challenge breaks. */
-  readonly utilization?: { readonly atLeast?: Amount; readonly below?: Amount };
-  readonly allows: Allowance;
+  readonly utilization?: { readonly atLeast?: NumberExpression; readonly below?: NumberExpression };
+  readonly allows: AllowedMechanisms;
 }
 
 /** How much an author allows at a box of the mechanisms that cost money or change the answers. */
-export interface Allowance<Value = Amount> {
+export interface AllowedMechanisms<Value = NumberExpression> {
   readonly servers?: Value;
   readonly split?: Value;
   readonly batch?: Value;
   /** Whether a fallback is allowed. A need says what has to be drawn to fall back to. */
-  readonly fallback?: boolean | Need;
+  readonly fallback?: boolean | BoxRequirement;
   readonly priority?: boolean;
 }
 
 /** The limits of a box. What is left out has no limit. */
-export interface Capacity<Value = Amount> {
+export interface Capacity<Value = NumberExpression> {
   /** The unit that the rates count. */
   readonly unit?: string;
   readonly servers?: Value;
@@ -225,10 +225,10 @@ export interface Capacity<Value = Amount> {
 }
 
 /** A design decision that a drawing may not show, such as a partition key. Each option defines some of the numbers. */
-export interface Choice {
+export interface DesignChoice {
   readonly id: string;
   readonly ask: string;
-  readonly options: readonly Option[];
+  readonly options: readonly ChoiceOption[];
   /** Whether the walk-through asks it, before the candidate has heard the problem. */
   readonly upFront?: boolean;
 }
@@ -237,7 +237,7 @@ export interface Choice {
 export const OPTION_SETTINGS = ['oneLoader', 'writeBehind'] as const;
 
 /** One answer to a choice. */
-export interface Option {
+export interface ChoiceOption {
   readonly id: string;
   readonly label: string;
   readonly words: readonly string[];
@@ -246,14 +246,14 @@ export interface Option {
   /** The answers to estimates that make us propose this option, by the estimate's id. */
   readonly estimates?: Readonly<Record<string, number>>;
   /** What the boxes have to be for it, by the id of a target. */
-  readonly needs?: Readonly<Record<string, Need>>;
-  readonly numbers: Readonly<Record<string, Amount>>;
+  readonly needs?: Readonly<Record<string, BoxRequirement>>;
+  readonly numbers: Readonly<Record<string, NumberExpression>>;
   /** What follows from this option. The result says so. */
   readonly means: string;
 }
 
 /** What a box has to be: of a kind in `by`, or labeled with a term in `words`, and not named with one in `unless`. */
-export interface Need {
+export interface BoxRequirement {
   /** The name of what is needed, such as "a wide-column store". */
   readonly what: string;
   readonly by: readonly Role[];
@@ -262,7 +262,7 @@ export interface Need {
 }
 
 /** A kind of request, such as "checkout". `from`, `reaches` and `fills` are ids of targets. */
-export interface Operation {
+export interface ChallengeOperation {
   readonly name: string;
   readonly does: 'reads' | 'writes';
   readonly words: readonly string[];
@@ -273,23 +273,23 @@ export interface Operation {
    * them.
    */
   readonly fills?: readonly string[];
-  readonly hitRate?: Amount;
+  readonly hitRate?: NumberExpression;
   readonly cachedBy?: readonly ('cdn' | 'cache' | 'local copy')[];
 }
 
 /** An operation, with its load and goals. */
-export interface Traffic extends Operation {
-  readonly rate: Amount;
+export interface OperationLoad extends ChallengeOperation {
+  readonly rate: NumberExpression;
   /** The length of a burst. */
-  readonly seconds?: Amount;
+  readonly seconds?: NumberExpression;
   /** The share of its requests that go to one key. */
-  readonly hot?: Amount;
+  readonly hot?: NumberExpression;
   /** The units of work that one request causes, by the id of a target, such as 200 feed writes for a post. */
-  readonly work?: Readonly<Record<string, Amount>>;
+  readonly work?: Readonly<Record<string, NumberExpression>>;
   /** How many servers keep an in-process copy, which each fetches again when it expires. */
-  readonly copies?: Amount;
+  readonly copies?: NumberExpression;
   /** The seconds that a change needs to reach the box, which leave less for caches. */
-  readonly lag?: Amount;
+  readonly lag?: NumberExpression;
   /** Whether the operation has to visit every part of a split key. */
   readonly wholeKey?: boolean;
   /**
@@ -302,24 +302,24 @@ export interface Traffic extends Operation {
   /** Whether nobody sends a refused request again, so that it's missing from the total. */
   readonly lostIfRefused?: boolean;
   /** How long the operation's users wait, in seconds. */
-  readonly patience?: Amount;
+  readonly patience?: NumberExpression;
   readonly goals: Goals;
 }
 
 /** What an operation has to achieve. Times are in seconds. */
 export interface Goals {
   /** The share of requests that may fail. */
-  readonly errors?: Amount;
-  readonly p99?: Amount;
+  readonly errors?: NumberExpression;
+  readonly p99?: NumberExpression;
   /** How soon all of a request's work has to be finished, including the part behind a queue. */
-  readonly done?: Amount;
-  readonly rate?: Amount;
+  readonly done?: NumberExpression;
+  readonly rate?: NumberExpression;
   /** A rate, which the candidate has to work out from a job's size and its deadline. */
-  readonly total?: { readonly of: Amount; readonly within: Amount };
+  readonly total?: { readonly of: NumberExpression; readonly within: NumberExpression };
   /** The share by which the work for `rate`, `total` and `done` may take longer. */
   readonly slack?: number;
   /** How soon a change has to show in this operation's answers. */
-  readonly fresh?: Amount;
+  readonly fresh?: NumberExpression;
   /** Whether every confirmed write has to survive. */
   readonly kept?: boolean;
 }
@@ -344,11 +344,11 @@ export interface GoalWords {
 }
 
 /** A fault that strikes one target. The code calls that box the struck one. */
-export interface Incident {
+export interface ChallengeIncident {
   readonly box: string;
   readonly fault: 'down' | 'slow' | 'failover';
   /** How long the outage, a slow call or the failover takes. */
-  readonly seconds: Amount;
+  readonly seconds: NumberExpression;
   /** Whether requests count during a failover, which then takes as long as it does in the candidate's product. */
   readonly meanwhile?: boolean;
 }
@@ -358,14 +358,14 @@ export interface Spike {
   readonly box: string;
   /** The cause of the spike, such as "a star's post". */
   readonly what: string;
-  readonly work: Amount;
+  readonly work: NumberExpression;
 }
 
 /**
  * A design with its answers, with which the pack check tests the challenge: a tempting one has to break, and an
  * alternative has to hold.
  */
-export interface Proof extends Approach {
+export interface ProofDesign extends Approach {
   readonly drawing: string;
 }
 

@@ -1,11 +1,11 @@
 /** A scenario's loads, incidents and deep dives as checks. */
 import { NO_BOX } from '../../../shared/contract/design/challenge.ts';
-import type { Context, Found } from '../check.ts';
+import type { CheckContext, CheckOutput } from '../check.ts';
 import type { DiveChallenge, RunChallenge } from './challenge.ts';
 import { playChallenge } from './play.ts';
 import { setUpChallenge } from './setup/setup.ts';
 
-export function checkChallenge(challenge: RunChallenge, context: Context): Found<'load' | 'incident'> {
+export function checkChallenge(challenge: RunChallenge, context: CheckContext): CheckOutput<'load' | 'incident'> {
   const { text, variant, approach, isConfirmed } = context;
   const input = { text, challenge, variant, approach };
   const setup = setUpChallenge(input);
@@ -32,7 +32,7 @@ export function checkChallenge(challenge: RunChallenge, context: Context): Found
 }
 
 /** No drawing answers a deep dive, so a question that only dives define stays undecided outside an interview. */
-export function checkDive({ title, defining }: DiveChallenge, { earlier }: Context): Found<'dive'> {
+export function checkDive({ title, defining }: DiveChallenge, { earlier }: CheckContext): CheckOutput<'dive'> {
   const isDefinedByRun = earlier.some(({ check }) => check.kind !== 'dive' && 'defining' in check && check.defining);
   const notChecked = [`The deep dive "${title}", which needs an interview.`];
   const found = { basis: 'stated', fact: 'It needs an interview.', notChecked } as const;

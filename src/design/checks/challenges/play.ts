@@ -22,7 +22,7 @@ import { findCauses, findCulprit, isSaturated } from './verdict/causes.ts';
 import type { ChallengeInput } from './challenge.ts';
 import { Gauges } from './run/gauges.ts';
 import { describeGoal } from './verdict/goal-words.ts';
-import { limitOn, measure, type Measurement, type Reading } from './run/goals.ts';
+import { limitOn, measure, type GoalSummary, type GoalStatus } from './run/goals.ts';
 import { MECHANISMS } from './mechanisms/registry.ts';
 import { measureGuards } from './calculation/normal-day.ts';
 import { applyBackpressure } from './picture/backpressure.ts';
@@ -72,7 +72,7 @@ function calculatedMisses(binding: Binding): readonly string[] {
 }
 
 /** What a design pays for its mechanisms. */
-function measureCosts(binding: Binding): readonly Measurement[] {
+function measureCosts(binding: Binding): readonly GoalSummary[] {
   return [...measureGuards(binding), ...measureFreshness(binding)];
 }
 
@@ -92,18 +92,19 @@ function run(binding: Binding): ChallengeResult {
   const trial = new Trial(testbed.design, scale, buildSchedule(binding, testbed)).runUntil(challenge.seconds);
   const gauges = new Gauges(binding, testbed, trial);
   const [keptUntil, costs] = [trackWrites(binding), measureCosts(binding)];
-  const servedUntil = (until: number): readonly Measurement[] =>
+  const servedUntil = (until: number): readonly GoalSummary[] =>
     routes.flatMap((route) => measure(binding, route, trial, until));
   const overloads = servedUntil(trial.now).every(({ isMet }) => isMet) ? measureOverloads(binding) : [];
   // The result is the playback's last second, so they can't disagree.
-  const measureUntil = (until: number): readonly Measurement[] => [
+  const measureUntil = (until: number): readonly GoalSummary[] => [
     ...servedUntil(until),
     ...keptUntil(until),
     ...overloads,
     ...costs,
     ...measureUtilization(binding, trial, gauges, until),
   ];
-  const readingsUntil = (until: number): readonly Reading[] => measureUntil(until).flatMap(({ readings }) => readings);
+  const readingsUntil = (until: number): readonly GoalStatus[] =>
+    measureUntil(until).flatMap(({ readings }) => readings);
   const measurements = measureUntil(trial.now);
   const misses = measurements.filter(({ isMet }) => !isMet);
   const held = misses.length === 0;
@@ -114,7 +115,7 @@ function run(binding: Binding): ChallengeResult {
   const metrics = applyBackpressure(averageWaves(readMetrics(measured), measured), measured);
   const reasons = held ? explainSuccess(measured, metrics) : explainFailure(measured, metrics);
   // A guard that is too tight is a cause, so it comes before the figures.
-  const isGuard = ({ readings }: Measurement): number => Number(readings[0]!.kind === 'guard');
+  const isGuard = ({ readings }: GoalSummary): number => Number(readings[0]!.kind === 'guard');
   const results = (held ? measurements : misses)
     .toSorted((one, other) => isGuard(other) - isGuard(one))
     .map(({ sentence }) => sentence);
@@ -172,8 +173,8 @@ function tellSaturation(binding: Binding, gauges: Gauges): readonly string[] {
 }
 
 /** Reports the calculated overloads, because a small overload misses no goal before the run ends. */
-function measureOverloads(binding: Binding): readonly Measurement[] {
-  const readings = findOverloads(binding).map(({ box }): Reading => ({
+function measureOverloads(binding: Binding): readonly GoalSummary[] {
+  const readings = findOverloads(binding).map(({ box }): GoalStatus => ({
     kind: 'capacity',
     subject: box.name,
     text: 'load exceeds capacity',
@@ -186,10 +187,10 @@ function measureOverloads(binding: Binding): readonly Measurement[] {
  * Measures whether writes are kept. Single writes can only be followed in an exact run, so a second run has a trickle
  * of them.
  */
-function trackWrites(binding: Binding): (until: number) => readonly Measurement[] {
+function trackWrites(binding: Binding): (until: number) => readonly GoalSummary[] {
   const { routes, challenge, struck, replication } = binding;
   const kept = routes.filter(({ traffic }) => traffic.goals.kept);
-  const told = (isMet: boolean, sentence: string, text: string): readonly Measurement[] => {
+  const told = (isMet: boolean, sentence: string, text: string): readonly GoalSummary[] => {
     const subject = listed(kept.map(({ traffic }) => traffic.name));
     const blame = { boxes: struck ? [struck] : [], label: text };
     const goals = kept.map(({ traffic }) => describeGoal(binding, traffic, 'kept'));

@@ -6,7 +6,7 @@ import { AS_DRAWN, type Approach, type ChallengeSetup } from '../../../shared/co
 import { groupBy } from '../../../shared/util/group-by.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import { readAsDrawn } from '../../drawing/model/read-model.ts';
-import type { Choice, Operation, RunChallenge, Target } from './challenge.ts';
+import type { DesignChoice, ChallengeOperation, RunChallenge, TargetBox } from './challenge.ts';
 import { Questions } from './layout/questions.ts';
 import { proposeForRace, withTables } from './race/paths.ts';
 import { askForTables, namedForTables, findPrimary, sharedStore, storesIn } from './race/tables.ts';
@@ -16,9 +16,9 @@ import { obstacleOnPaths, obstacleOfQuestions } from './setup/setup.ts';
 
 export interface Walkthrough {
   /** The target boxes of the loads and incidents. */
-  readonly boxes: readonly Target[];
-  readonly choices: readonly Choice[];
-  readonly operations: readonly Operation[];
+  readonly boxes: readonly TargetBox[];
+  readonly choices: readonly DesignChoice[];
+  readonly operations: readonly ChallengeOperation[];
   /** The race, if it has operations to walk through. */
   readonly race: Race | undefined;
 }
@@ -34,7 +34,7 @@ export function buildWalkthrough(runs: readonly RunChallenge[], race?: Race): Wa
   const meanings = [...boxes, ...choices, ...(hasRace ? [{ id: TABLES, ask: '' }] : [])];
   const isAmbiguous = meanings.some((one) => meanings.some(({ id, ask }) => id === one.id && ask !== one.ask));
   if ((boxes.length === 0 && !hasRace) || isAmbiguous) return undefined;
-  const namesakes = groupBy<Operation, string>(
+  const namesakes = groupBy<ChallengeOperation, string>(
     runs.flatMap((run) => run.traffic),
     ({ name }) => name,
   );
@@ -63,7 +63,7 @@ export function setUpWalkthrough(walkthrough: Walkthrough, text: string, approac
   const tables = race && askTables(race, walkthrough, questions, targets, model, approach);
   for (const choice of choices) questions.askChoice(choice);
   const raced = race && tables ? parseRaceOperations(race) : [];
-  const routes = operations.flatMap((operation): Route<Operation> | [] => {
+  const routes = operations.flatMap((operation): Route<ChallengeOperation> | [] => {
     const { name, from = [], reaches } = operation;
     const own = [from, reaches].flat().map((id) => targets.get(id));
     if (own.includes(undefined)) return [];

@@ -4,13 +4,13 @@ import { counts, isUnchecked, type Finding, type Judgment } from '../../../share
 import { UserError } from '../../../shared/util/user-error.ts';
 import { runnable, type DesignModel } from '../../drawing/model/model.ts';
 import { readModel } from '../../drawing/model/read-model.ts';
-import type { Check, Context, Found, PathsCheck } from '../check.ts';
+import type { Check, CheckContext, CheckOutput, PathsCheck } from '../check.ts';
 import { ownConditions } from '../general-conditions.ts';
 import { judgeModel } from './judge.ts';
 
 const TAKEN_ON_TRUST = 'Whether each box really does what its label or your answer says.';
 
-export function checkPaths(check: PathsCheck, context: Context): Found<'paths'> {
+export function checkPaths(check: PathsCheck, context: CheckContext): CheckOutput<'paths'> {
   const decided = context.earlier.filter(({ result: { outcome } }) => outcome === 'held' || outcome === 'broke');
   const replacing = decided.map((each) => each.check);
   const judgment = judge(withoutReplaced(check, replacing).conditions, context);
@@ -45,7 +45,7 @@ export function conditionsFor({ conditions }: PathsCheck, model: DesignModel): C
   return conditions ?? (model.design && ownConditions(runnable(model)));
 }
 
-function judge(conditions: Conditions | undefined, { text, approach }: Context): Judgment {
+function judge(conditions: Conditions | undefined, { text, approach }: CheckContext): Judgment {
   const model = readModel(text);
   try {
     return judgeModel(model, conditions ?? ownConditions(runnable(model)), approach);

@@ -5,14 +5,14 @@ import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import { isAssumedPersistent, isTooVolatile, isUnfit } from './abilities.ts';
 import type { RawFinding } from './findings.ts';
 import { areTwins } from './paths.ts';
-import type { Walkthrough } from './walkthrough.ts';
+import type { WalkedDesign } from './walkthrough.ts';
 
-type Check = (walkthrough: Walkthrough) => readonly RawFinding[];
+type Check = (walkthrough: WalkedDesign) => readonly RawFinding[];
 
 /** The checks, in the order in which their findings are listed. */
 export const CHECKS: readonly Check[] = [gaps, unusualBoxes, persistentCaches, missingPaths, singlePointsOfFailure];
 
-function gaps({ assignments }: Walkthrough): readonly RawFinding[] {
+function gaps({ assignments }: WalkedDesign): readonly RawFinding[] {
   return assignments.flatMap(({ responsibility, question: { answer }, component, deniedAt }): RawFinding | [] => {
     if (component || !answer) return [];
     const restsOn = answer.source === 'candidate' ? 'reading' : 'drawing';
@@ -20,7 +20,7 @@ function gaps({ assignments }: Walkthrough): readonly RawFinding[] {
   });
 }
 
-function unusualBoxes({ assignments }: Walkthrough): readonly RawFinding[] {
+function unusualBoxes({ assignments }: WalkedDesign): readonly RawFinding[] {
   return assignments.flatMap(({ responsibility, component, isUnusual }): RawFinding | [] => {
     if (!component || !isUnusual) return [];
     const about = { subject: responsibility.id, evidence: { responsibility, component } };
@@ -35,7 +35,7 @@ function unusualBoxes({ assignments }: Walkthrough): readonly RawFinding[] {
  * Reports the caches that we assume to be persistent. The assumption only matters for a cache that has the job, or may
  * still get it.
  */
-function persistentCaches({ assignments, model }: Walkthrough): readonly RawFinding[] {
+function persistentCaches({ assignments, model }: WalkedDesign): readonly RawFinding[] {
   return [...model.components.values()].flatMap((component): RawFinding | [] => {
     const { responsibility } =
       assignments.find(
@@ -53,7 +53,7 @@ function persistentCaches({ assignments, model }: Walkthrough): readonly RawFind
   });
 }
 
-function missingPaths({ model, operations }: Walkthrough): readonly RawFinding[] {
+function missingPaths({ model, operations }: WalkedDesign): readonly RawFinding[] {
   if (model.connections.length > 0) return [];
   return operations.map(({ name }) => ({
     kind: 'path',
@@ -73,7 +73,7 @@ const CRASHES: Partial<Record<Role, FailureName>> = {
 const LOSSES: ReadonlySet<FailureName> = new Set([...Object.values(CRASHES), 'a zone is gone', 'a region is gone']);
 
 /** Components that the drawing says exist only once. What it leaves open, we assume to be redundant. */
-function singlePointsOfFailure({ model, conditions, assignments, operations }: Walkthrough): readonly RawFinding[] {
+function singlePointsOfFailure({ model, conditions, assignments, operations }: WalkedDesign): readonly RawFinding[] {
   const failures = conditions.failures.map(({ when }) => when);
   const mustSurvive = failures.some((failure) => LOSSES.has(failure));
   return [...model.components.values()].flatMap((component): RawFinding | [] => {

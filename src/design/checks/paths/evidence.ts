@@ -9,7 +9,7 @@ import { canTake, hasImpossibleClaim, isTooVolatile, isVolatile, suits } from '.
 import type { PathFinder } from './paths.ts';
 import { isFedByPubSub, isNeverAwaited, writeBehindCache } from './write-behind.ts';
 
-export type Evidence =
+export type JobEvidence =
   /** Each of these boxes may have the responsibility, and the clearest come first. */
   | { readonly says: 'taken'; readonly boxes: readonly Component[] }
   /** `against` is the box that says so. */
@@ -29,7 +29,7 @@ export function findEvidence(
   finders: readonly PathFinder[],
   busy: ReadonlySet<string>,
   otherWords: readonly string[] = [],
-): Evidence {
+): JobEvidence {
   const boxes = [...model.components.values()];
   const lasting = boxes.filter((box) => !isTooVolatile(responsibility, box));
   const named = namedBoxes(responsibility, model);

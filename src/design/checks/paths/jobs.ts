@@ -14,27 +14,32 @@ import type { Confirmations, DesignQuestion, WalkedOperation } from '../../../sh
 import type { DesignModel } from '../../drawing/model/model.ts';
 import { linksIn, PathFinder } from './paths.ts';
 import { assignResponsibilities } from './responsibilities.ts';
-import type { Assignment } from './walkthrough.ts';
+import type { JobAssignment } from './walkthrough.ts';
 
 /**
  * What the walk-through has already asked for the challenges, such as "Which box keeps the stock?" A job that means the
  * same box takes that answer.
  */
-export interface Asked extends Pick<ChallengeSetup, 'questions' | 'paths'> {
+export interface AskedForChallenges extends Pick<ChallengeSetup, 'questions' | 'paths'> {
   /** The names of its operations, including those that have no path yet. */
   readonly operations: readonly string[];
 }
 
 /** What the walk-through adds for the question's jobs, such as "keeps the orders". */
-export interface Jobs {
+export interface JobsInWalkthrough {
   /** What the check of the paths is told: the candidate's answers and paths, under the names that it knows. */
   readonly confirmed: Confirmations;
-  readonly assignments: readonly Assignment[];
+  readonly assignments: readonly JobAssignment[];
   /** The questions about the jobs that need one of their own. */
   readonly questions: readonly ChallengeQuestion[];
 }
 
-export function assignJobs(model: DesignModel, conditions: Conditions, approach: Approach, asked: Asked): Jobs {
+export function assignJobs(
+  model: DesignModel,
+  conditions: Conditions,
+  approach: Approach,
+  asked: AskedForChallenges,
+): JobsInWalkthrough {
   const { requests } = conditions;
   const finders = new Map(requests.map((request) => [request.name, new PathFinder(model, request, requests)]));
   const assign = (answers: Approach['answers']) => assignResponsibilities(model, conditions, finders, answers);
@@ -75,9 +80,9 @@ export function assignJobs(model: DesignModel, conditions: Conditions, approach:
 /** A challenge's path ends at the box that it tests, so it continues along the arrows to the boxes of the other jobs. */
 function confirmedPath(
   finder: PathFinder,
-  assignments: readonly Assignment[],
+  assignments: readonly JobAssignment[],
   approach: Approach,
-  asked: Asked,
+  asked: AskedForChallenges,
 ): string[] | undefined {
   const { name, sameAs = name } = finder.operation;
   if (!asked.operations.includes(sameAs)) return approach.paths[name];
@@ -96,7 +101,7 @@ export function listOtherPaths(
   model: DesignModel,
   { requests }: Conditions,
   operations: readonly WalkedOperation[],
-  asked: Asked,
+  asked: AskedForChallenges,
 ): ChallengePath[] {
   const links = linksIn(model);
   const others = requests.filter(({ name, sameAs = name }) => !asked.operations.includes(sameAs));

@@ -18,8 +18,8 @@ import { wordFinding } from './findings.ts';
 import { walkThrough } from './operations.ts';
 import { PathFinder } from './paths.ts';
 import { assignResponsibilities } from './responsibilities.ts';
-import { assessScale, tellSize, type Scale } from './scale.ts';
-import type { Walkthrough } from './walkthrough.ts';
+import { assessScale, tellSize, type SizedDesign } from './scale.ts';
+import type { WalkedDesign } from './walkthrough.ts';
 
 export function judgeModel(model: DesignModel, conditions: Conditions, confirmed: Confirmations): Judgment {
   if (!model.design && model.components.size === 0)
@@ -62,7 +62,7 @@ export function judgeModel(model: DesignModel, conditions: Conditions, confirmed
 /**
  * Assesses the scale, or says what prevents that. A drawing that can't run can still have gaps, so that is no error.
  */
-function tryScale(walkthrough: Walkthrough): { readonly scale?: Scale; readonly obstacle?: string } {
+function tryScale(walkthrough: WalkedDesign): { readonly scale?: SizedDesign; readonly obstacle?: string } {
   const { model, conditions, operations } = walkthrough;
   // If the reader can't tell where the load comes from, the walkthrough can.
   const starts = operations.flatMap(({ path }) => path.slice(0, 1));

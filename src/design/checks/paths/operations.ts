@@ -6,12 +6,12 @@ import type { Component, DesignModel } from '../../drawing/model/model.ts';
 import { findFeed, type Fed } from './feeds.ts';
 import type { RawFinding } from './findings.ts';
 import { areTwins, linksIn, type PathFinder } from './paths.ts';
-import type { Walkthrough } from './walkthrough.ts';
+import type { WalkedDesign } from './walkthrough.ts';
 
 /**
  * An operation with its path. If that misses a box of its jobs, we ask, and only the answer "no" makes it a finding.
  */
-export interface Walked {
+export interface OperationWalk {
   readonly operation: WalkedOperation;
   readonly question?: DesignQuestion;
   readonly finding?: RawFinding | undefined;
@@ -25,9 +25,9 @@ interface Stop {
 
 export function walkThrough(
   finder: PathFinder,
-  { model, conditions, assignments }: Pick<Walkthrough, 'model' | 'conditions' | 'assignments'>,
+  { model, conditions, assignments }: Pick<WalkedDesign, 'model' | 'conditions' | 'assignments'>,
   confirmed: Confirmations,
-): Walked {
+): OperationWalk {
   const { name, share } = finder.operation;
   const stops = assignments.flatMap(({ responsibility: { operations, does }, component }): Stop | [] =>
     component && operations.includes(name) ? { component, does } : [],
@@ -74,7 +74,7 @@ function askAboutPath(
   missed: readonly Stop[],
   { answers }: Confirmations,
   fed?: Fed,
-): Omit<Walked, 'operation'> {
+): Omit<OperationWalk, 'operation'> {
   const names = listed([...new Set(missed.map(({ component }) => component.name))]);
   const question: DesignQuestion = {
     id: idOfPathQuestion(name),

@@ -6,9 +6,9 @@ import { affirms } from '../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../../drawing/model/model.ts';
 import { parseGoal } from '../../drawing/reading/comments.ts';
 import { canTake, suits } from './abilities.ts';
-import { findEvidence, type Evidence } from './evidence.ts';
+import { findEvidence, type JobEvidence } from './evidence.ts';
 import { areTwins, type PathFinder } from './paths.ts';
-import type { Assignment } from './walkthrough.ts';
+import type { JobAssignment } from './walkthrough.ts';
 
 /** @param finders the path finders, by the name of the operation */
 export function assignResponsibilities(
@@ -16,7 +16,7 @@ export function assignResponsibilities(
   conditions: Conditions,
   finders: ReadonlyMap<string, PathFinder>,
   answers: Confirmations['answers'],
-): readonly Assignment[] {
+): readonly JobAssignment[] {
   const busy = new Set<string>();
   return responsibilitiesOf(conditions).map((responsibility, _, all) => {
     const own = responsibility.operations.flatMap((name) => finders.get(name) ?? []);
@@ -32,9 +32,9 @@ function assign(
   responsibility: Responsibility,
   model: DesignModel,
   finders: readonly PathFinder[],
-  evidence: Evidence,
+  evidence: JobEvidence,
   answer: string | undefined,
-): Assignment {
+): JobAssignment {
   const boxes = [...model.components.values()];
   const usual = boxes.filter(
     (component) =>
@@ -53,7 +53,7 @@ function assign(
       { id: NO_BOX, label: 'Nothing does' },
     ],
   };
-  const settled = (component: Component | undefined, source: 'drawing' | 'candidate'): Assignment => ({
+  const settled = (component: Component | undefined, source: 'drawing' | 'candidate'): JobAssignment => ({
     responsibility,
     question: { ...question, answer: { option: component?.id ?? NO_BOX, source } },
     component,

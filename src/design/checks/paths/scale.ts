@@ -16,10 +16,10 @@ import { affirms } from '../../drawing/model/mentions.ts';
 import { holdsData, titleOf, type Component, type DesignModel, type RunnableModel } from '../../drawing/model/model.ts';
 import { about } from '../../report/words.ts';
 import type { RawFinding } from './findings.ts';
-import type { Walkthrough } from './walkthrough.ts';
+import type { WalkedDesign } from './walkthrough.ts';
 
 /** A design at the question's load. If the drawing says "API" without a count, we choose one that carries the load. */
-export interface Scale {
+export interface SizedDesign {
   /** The model with `counts` applied. */
   readonly model: RunnableModel;
   /** The counts that we chose, where the drawing gives none. */
@@ -38,7 +38,7 @@ const WASTE_FACTOR = 10;
 const USUAL_FLEET = 50;
 
 /** @param drawn the model with the question's load and the operations' paths */
-export function assessScale(drawn: RunnableModel, walkthrough: Walkthrough): Scale {
+export function assessScale(drawn: RunnableModel, walkthrough: WalkedDesign): SizedDesign {
   const { model } = walkthrough;
   const loaded = withReadReplicas(drawn);
   const { design } = loaded;
@@ -124,7 +124,7 @@ const isSharded = ({ words, frames }: Component): boolean =>
   affirms([...words, ...frames], ['sharding', 'spanner', 'cockroach']);
 
 /** The responsibility that brings every request of its operations to the component, if it has one. */
-function busyResponsibilityOf(component: Component, { assignments }: Walkthrough) {
+function busyResponsibilityOf(component: Component, { assignments }: WalkedDesign) {
   const own = assignments.filter((each) => each.component === component && each.isCertain);
   return own.find(({ responsibility }) => responsibility.shardKey)?.responsibility;
 }
@@ -133,7 +133,7 @@ function busyResponsibilityOf(component: Component, { assignments }: Walkthrough
  * Whether a component surely gets every request of its operations. Consumers of a queue or a table may work in batches, and a
  * helper such as an ID generator may be asked rarely. So we can't tell how much reaches those.
  */
-export function getsEveryRequest(component: Component, walkthrough: Walkthrough): boolean {
+export function getsEveryRequest(component: Component, walkthrough: WalkedDesign): boolean {
   if (busyResponsibilityOf(component, walkthrough)) return true;
   const { model, operations } = walkthrough;
   const { id, role } = component;
@@ -150,7 +150,7 @@ export function getsEveryRequest(component: Component, walkthrough: Walkthrough)
 }
 
 /** Adding servers is routine, but sharding a database is a design decision. */
-function askAboutSharding(overload: Overload, walkthrough: Walkthrough) {
+function askAboutSharding(overload: Overload, walkthrough: WalkedDesign) {
   const { component, limit } = overload;
   const responsibility = busyResponsibilityOf(component, walkthrough);
   if (!responsibility || isSized(component) || isSharded(component)) return undefined;
@@ -190,7 +190,7 @@ function partitionCountsFor(
  * Finds the boxes with far too many servers. How much data a store holds doesn't follow from the load, so only servers
  * can be too many.
  */
-function findWaste(design: Design, { model, conditions }: Walkthrough): readonly RawFinding[] {
+function findWaste(design: Design, { model, conditions }: WalkedDesign): readonly RawFinding[] {
   const withCount = (of: Design, id: string, value: number): Design =>
     applyCounts(of, [{ id, setting: 'servers', value }]);
   const needOf = (of: Design, id: string): number =>

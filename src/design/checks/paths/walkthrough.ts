@@ -3,16 +3,16 @@ import type { Conditions, Responsibility } from '../../../shared/contract/design
 import type { Confirmations, DesignQuestion, WalkedOperation } from '../../../shared/contract/design/judgment.ts';
 import type { Component, DesignModel } from '../../drawing/model/model.ts';
 
-export interface Walkthrough {
+export interface WalkedDesign {
   readonly model: DesignModel;
   readonly conditions: Conditions;
-  readonly assignments: readonly Assignment[];
+  readonly assignments: readonly JobAssignment[];
   readonly operations: readonly WalkedOperation[];
   readonly answers: Confirmations['answers'];
 }
 
 /** Which box does one job. For the job "keeps the orders", that may be the candidate's "Orders DB". */
-export interface Assignment {
+export interface JobAssignment {
   readonly responsibility: Responsibility;
   /** The question's answer says whether the drawing or the candidate has settled the assignment. */
   readonly question: DesignQuestion;

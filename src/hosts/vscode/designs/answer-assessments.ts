@@ -5,7 +5,7 @@ import type { Answer, DrawingFindings } from '../../../shared/contract/course/qu
 import { checksOf } from '../../../course/pack/design-questions/checks.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import type { Assessment } from '../../../design/checks/assess.ts';
-import type { Result } from '../../../design/checks/check.ts';
+import type { CheckResult } from '../../../design/checks/check.ts';
 import { isFlaw } from '../../../design/checks/verdict.ts';
 import { isBlank } from '../../../design/drawing/board/board.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
@@ -90,19 +90,19 @@ export function findingsOf({ outcome, reason, results, notChecked }: Assessment)
   };
 }
 
-function problemsIn(result: Result): readonly string[] {
+function problemsIn(result: CheckResult): readonly string[] {
   if (result.kind !== 'paths') return [result.reason ?? result.fact];
   return result.judgment.findings.filter(counts).map(({ statement, remedy }) => `${statement} ${remedy}`);
 }
 
-function questionsIn(result: Result): readonly string[] {
+function questionsIn(result: CheckResult): readonly string[] {
   if (result.kind !== 'paths') return [];
   const { findings, questions } = result.judgment;
   const doubts = isFlaw(result) ? [] : findings.filter(counts).map(({ followUp }) => followUp);
   return [...doubts, ...questions.flatMap(({ text, answer }) => (answer ? [] : text))];
 }
 
-function tellChallenge({ kind, title, outcome, basis, fact }: Result): readonly string[] {
+function tellChallenge({ kind, title, outcome, basis, fact }: CheckResult): readonly string[] {
   if (kind === 'paths' || outcome === 'unchecked') return [];
   if (outcome === 'open') return [`${title}: not checked. ${fact}`];
   return [`${title}: ${outcome}${basis === 'read' ? ', as we read your drawing' : ''}. ${fact}`];

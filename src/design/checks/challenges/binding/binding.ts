@@ -1,20 +1,20 @@
 import { MECHANISM_IDS, type MechanismId } from '../../../../shared/contract/design/challenge.ts';
 import type { Component } from '../../../drawing/model/model.ts';
-import type { Traffic } from '../challenge.ts';
+import type { OperationLoad } from '../challenge.ts';
 import { amountIn } from './drawn-uses.ts';
 import { effectAt } from './effects.ts';
-import { Layout } from '../layout/layout.ts';
-import { findUse, idOfUse, usesAt, type Effect, type Use } from '../mechanisms/mechanism.ts';
+import { ChallengeLayout } from '../layout/layout.ts';
+import { findUse, idOfUse, usesAt, type MechanismEffect, type MechanismUse } from '../mechanisms/mechanism.ts';
 import { MECHANISMS } from '../mechanisms/registry.ts';
 import { explainLimit, isMeant, maxOf } from './placement.ts';
-import type { Stop } from '../layout/routes.ts';
+import type { RouteStop } from '../layout/routes.ts';
 import { settle } from './steps.ts';
 
 /**
  * A challenge bound to one design: its layout, plus the mechanisms that were drawn, added or answered. It never
  * changes, so every edit makes a new one. `Settled` describes the fields.
  */
-export class Binding extends Layout {
+export class Binding extends ChallengeLayout {
   private readonly settled = settle(this);
   readonly uses = this.settled.uses;
   readonly questions = this.settled.questions;
@@ -28,10 +28,10 @@ export class Binding extends Layout {
   readonly hasStandIn = this.settled.hasStandIn === true;
 
   /** The mechanisms that labels name on the paths, but that the run doesn't have. */
-  get ignored(): readonly Use[] {
+  get ignored(): readonly MechanismUse[] {
     const { read } = this.settled;
     // One label can name a mechanism at several boxes, so it counts as handled if any of them takes it.
-    const isHandled = (use: Use): boolean =>
+    const isHandled = (use: MechanismUse): boolean =>
       isMeant(this, use) || this.refusals.has(idOfUse(use.mechanism, use.box.id));
     const handled = [...this.uses, ...read.filter(isHandled)].map(({ mechanism }) => mechanism);
     // A name such as "Video bucket" says what a box is, and states no mechanism.
@@ -51,18 +51,18 @@ export class Binding extends Layout {
     return new Map<string, string | number | undefined>([...drawnAnswers, ...uses]);
   }
 
-  usesAt(box: Component, caller?: Component): readonly Use[] {
+  usesAt(box: Component, caller?: Component): readonly MechanismUse[] {
     return usesAt(this.uses, box, caller);
   }
 
   /** The mechanisms that act on an operation at one of its stops. */
-  usesOn({ box, caller }: Stop, traffic: Traffic): readonly Use[] {
-    const isSpared = ({ mechanism }: Use): boolean =>
+  usesOn({ box, caller }: RouteStop, traffic: OperationLoad): readonly MechanismUse[] {
+    const isSpared = ({ mechanism }: MechanismUse): boolean =>
       MECHANISMS[mechanism].sparesUrgentWork === true && this.isUrgent(traffic);
     return this.usesAt(box, caller?.box).filter((use) => !isSpared(use));
   }
 
-  effectAt(box: Component, traffic?: Traffic): Effect {
+  effectAt(box: Component, traffic?: OperationLoad): MechanismEffect {
     return effectAt(this, this.uses, box, traffic);
   }
 
@@ -83,7 +83,7 @@ export class Binding extends Layout {
   }
 
   /** Whether one of the run's uses has the drawing's number, as far as the challenge allows it. */
-  isAsDrawn({ mechanism, box }: Use): boolean {
+  isAsDrawn({ mechanism, box }: MechanismUse): boolean {
     const drawn = findUse(this.settled.drawn, mechanism, box);
     return (
       drawn !== undefined && Math.min(drawn.value, maxOf(this, drawn)) === findUse(this.uses, mechanism, box)?.value

@@ -6,8 +6,8 @@ import type { Component } from '../../../drawing/model/model.ts';
 import { quantityIn } from '../../../drawing/reading/quantities.ts';
 import { cacheRecent } from '../../../drawing/reading/recent.ts';
 import type { Settings } from '../../../run/settings.ts';
-import type { Layout } from '../layout/layout.ts';
-import type { NearbyLabels, Use } from '../mechanisms/mechanism.ts';
+import type { ChallengeLayout } from '../layout/layout.ts';
+import type { NearbyLabels, MechanismUse } from '../mechanisms/mechanism.ts';
 import { MECHANISMS } from '../mechanisms/registry.ts';
 
 /** Buckets that aren't the parts of a key. */
@@ -17,7 +17,7 @@ const OTHER_BUCKETS = /\b(?:token|leaky|time|minute|hour|hourly|s3)[ -]buckets?/
 const CACHED_LABELS = 256;
 
 /** All that the drawing says about a box and the calls to it, whether or not it can act there. */
-export function readUses(layout: Layout, box: Component): readonly Use[] {
+export function readUses(layout: ChallengeLayout, box: Component): readonly MechanismUse[] {
   const callers = layout.stops.flatMap((stop) => (stop.box === box && stop.caller?.box) || []);
   const labels = labelsAround(layout, box, callers);
   const stated = MECHANISM_IDS.flatMap((mechanism) => {
@@ -29,12 +29,12 @@ export function readUses(layout: Layout, box: Component): readonly Use[] {
 }
 
 function readUse(
-  { model }: Layout,
+  { model }: ChallengeLayout,
   mechanism: MechanismId,
   box: Component,
   callers: readonly Component[],
   labels: NearbyLabels,
-): Use | undefined {
+): MechanismUse | undefined {
   const { place, labelsAt } = MECHANISMS[mechanism];
   const statedBy = ({ id, drawnSettings }: Component): [string, number][] => {
     const own =
@@ -55,7 +55,7 @@ function readUse(
     : { mechanism, box, value, isOnlyNamed: stated === undefined };
 }
 
-function labelsAround({ model, boxes }: Layout, box: Component, callers: readonly Component[]): NearbyLabels {
+function labelsAround({ model, boxes }: ChallengeLayout, box: Component, callers: readonly Component[]): NearbyLabels {
   const { source, connections, components } = model;
   const edges = source?.chart.edges ?? [];
   const labelOf = ({ id }: Component): string => source?.chart.nodes.get(id)?.label ?? '';

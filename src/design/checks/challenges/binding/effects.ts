@@ -1,14 +1,19 @@
 /** What mechanisms do together: to the calculated load, and to the settings of a run. */
 import type { Component } from '../../../drawing/model/model.ts';
 import { SETTINGS, type Settings } from '../../../run/settings.ts';
-import type { Traffic } from '../challenge.ts';
-import type { Layout } from '../layout/layout.ts';
-import { usesAt, type Effect, type Use } from '../mechanisms/mechanism.ts';
+import type { OperationLoad } from '../challenge.ts';
+import type { ChallengeLayout } from '../layout/layout.ts';
+import { usesAt, type MechanismEffect, type MechanismUse } from '../mechanisms/mechanism.ts';
 import { MECHANISMS } from '../mechanisms/registry.ts';
 import { passes } from '../layout/routes.ts';
 
 /** The effect on a box, and on an operation there. Factors multiply, and the lowest limit decides what gets in. */
-export function effectAt(layout: Layout, uses: readonly Use[], box: Component, traffic?: Traffic): Effect {
+export function effectAt(
+  layout: ChallengeLayout,
+  uses: readonly MechanismUse[],
+  box: Component,
+  traffic?: OperationLoad,
+): MechanismEffect {
   const { numbers } = layout;
   const passing = layout.routes.filter((route) => passes(route, box));
   const stop = passing.find((route) => route.traffic === traffic)?.stops.find((each) => each.box === box);
@@ -19,7 +24,7 @@ export function effectAt(layout: Layout, uses: readonly Use[], box: Component, t
     isUrgent: traffic !== undefined && layout.isUrgent(traffic),
     callSeconds: callSeconds !== undefined && stop && !stop.buffer ? numbers.of(callSeconds) : undefined,
   };
-  const total = usesAt(uses, box, stop?.caller?.box).reduce<Effect>((sum, { mechanism, value }) => {
+  const total = usesAt(uses, box, stop?.caller?.box).reduce<MechanismEffect>((sum, { mechanism, value }) => {
     const effect = MECHANISMS[mechanism].effect?.(value, operation);
     const admits = Math.min(sum.admits ?? Infinity, effect?.admits ?? Infinity);
     return { ...sum, ...effect, work: (sum.work ?? 1) * (effect?.work ?? 1), ...(admits < Infinity && { admits }) };
@@ -29,7 +34,7 @@ export function effectAt(layout: Layout, uses: readonly Use[], box: Component, t
 }
 
 /** The settings with which a run gets these mechanisms. */
-export function settingsFor(uses: readonly Use[]): Partial<Settings> {
+export function settingsFor(uses: readonly MechanismUse[]): Partial<Settings> {
   const entries = uses.flatMap(({ mechanism, value }) => {
     const { setting, isInverse, isOnlyDrawn } = MECHANISMS[mechanism];
     if (setting === undefined || isOnlyDrawn) return [];

@@ -1,17 +1,17 @@
 /** Where a mechanism can act, and how much of it a challenge allows. */
 import type { MechanismId } from '../../../../shared/contract/design/challenge.ts';
 import type { Component } from '../../../drawing/model/model.ts';
-import type { Layout } from '../layout/layout.ts';
-import type { Misplacement, Use } from '../mechanisms/mechanism.ts';
+import type { ChallengeLayout } from '../layout/layout.ts';
+import type { Misplacement, MechanismUse } from '../mechanisms/mechanism.ts';
 import { MECHANISMS } from '../mechanisms/registry.ts';
 import { CODE_ROLES } from '../layout/roles.ts';
-import { nameRoutes, type Stop } from '../layout/routes.ts';
+import { nameRoutes, type RouteStop } from '../layout/routes.ts';
 
 /** A mechanism at a box, whatever its number. */
-type Site = Pick<Use, 'mechanism' | 'box' | 'byCaller'>;
+type Site = Pick<MechanismUse, 'mechanism' | 'box' | 'byCaller'>;
 
 /** The boxes of a mechanism's kind of place, whether or not it can act there. */
-export function placesFor(layout: Layout, mechanism: MechanismId): readonly Component[] {
+export function placesFor(layout: ChallengeLayout, mechanism: MechanismId): readonly Component[] {
   const [{ place }, { boxes, struck }] = [MECHANISMS[mechanism], layout];
   // The first is the default in a list: a server for code, and otherwise the struck box.
   if (place === 'code') return CODE_ROLES.flatMap((role) => boxes.filter((box) => box.role === role));
@@ -21,14 +21,14 @@ export function placesFor(layout: Layout, mechanism: MechanismId): readonly Comp
 }
 
 /** The name of the only operation that a mechanism applies to. Undefined if it applies to all. */
-export function limitedBy({ deferrable }: Layout, mechanism: MechanismId): string | undefined {
+export function limitedBy({ deferrable }: ChallengeLayout, mechanism: MechanismId): string | undefined {
   return MECHANISMS[mechanism].sparesUrgentWork ? deferrable?.name : undefined;
 }
 
-export function findMisplacement(layout: Layout, { mechanism, box, byCaller }: Site): Misplacement | false {
+export function findMisplacement(layout: ChallengeLayout, { mechanism, box, byCaller }: Site): Misplacement | false {
   const { place, sparesUrgentWork, misplacement } = MECHANISMS[mechanism];
   if (place === 'call') {
-    const isGuarded = ({ box: callee, caller }: Stop): boolean =>
+    const isGuarded = ({ box: callee, caller }: RouteStop): boolean =>
       callee === box && caller !== undefined && (byCaller?.has(caller.box.id) ?? true);
     const calling = layout.routes.filter(({ stops }) => stops.some(isGuarded));
     if (calling.length === 0) return { reason: `No tested request calls ${box.name}.` };
@@ -41,22 +41,22 @@ export function findMisplacement(layout: Layout, { mechanism, box, byCaller }: S
 }
 
 /** Whether a mechanism can act at a box at all, although the challenge may still cap it or leave it out. */
-export function canAct(layout: Layout, site: Site): boolean {
+export function canAct(layout: ChallengeLayout, site: Site): boolean {
   return placesFor(layout, site.mechanism).includes(site.box) && !findMisplacement(layout, site);
 }
 
 /** The largest number that a mechanism may have at a box, or 0 if it doesn't apply there. */
-export function maxOf(layout: Layout, site: Site): number {
+export function maxOf(layout: ChallengeLayout, site: Site): number {
   return canAct(layout, site) ? (MECHANISMS[site.mechanism].most?.(layout, site.box) ?? Infinity) : 0;
 }
 
 /** Whether a drawn mechanism is about this challenge. A rate limit for each user isn't about a hot key, for example. */
-export function isMeant(layout: Layout, drawn: Use): boolean {
+export function isMeant(layout: ChallengeLayout, drawn: MechanismUse): boolean {
   return maxOf(layout, drawn) > 0 && (MECHANISMS[drawn.mechanism].isMeant?.(layout, drawn) ?? true);
 }
 
 /** Why a mechanism is capped or left out at a box. It is empty if nobody has given a reason. */
-export function explainLimit(layout: Layout, site: Site): string {
+export function explainLimit(layout: ChallengeLayout, site: Site): string {
   const [{ mechanism, box }, misplacement] = [site, findMisplacement(layout, site)];
   if (typeof misplacement === 'object') return misplacement.reason;
   return MECHANISMS[mechanism].excuse?.(layout, box) || layout.numbers.fill(layout.challenge.because[mechanism] ?? '');

@@ -8,26 +8,26 @@ import {
 } from '../../../../shared/contract/design/challenge.ts';
 import { formatNumber } from '../../../../shared/util/numbers.ts';
 import type { Component } from '../../../drawing/model/model.ts';
-import type { Traffic } from '../challenge.ts';
+import type { OperationLoad } from '../challenge.ts';
 import { cachesOn } from '../calculation/demand.ts';
 import { readUses } from './drawn-uses.ts';
 import { effectAt } from './effects.ts';
-import type { Layout } from '../layout/layout.ts';
+import type { ChallengeLayout } from '../layout/layout.ts';
 import {
   findUse,
   idOfUse,
   type Consequences,
   type KnownUses,
   type MechanismQuestion,
-  type Use,
+  type MechanismUse,
 } from '../mechanisms/mechanism.ts';
 import { MECHANISMS, parseAmount, tellUse, unitOf } from '../mechanisms/registry.ts';
 import { canAct, explainLimit, findMisplacement, isMeant, limitedBy, maxOf, placesFor } from './placement.ts';
 import { Questions } from '../layout/questions.ts';
 
-export interface Settled extends KnownUses, Pick<Consequences, 'standIn' | 'hasStandIn'> {
+export interface BindingState extends KnownUses, Pick<Consequences, 'standIn' | 'hasStandIn'> {
   /** All that the drawing says on the paths, including what lacks a number or is for another challenge. */
-  readonly read: readonly Use[];
+  readonly read: readonly MechanismUse[];
   /** The ids of the questions that a run can do without. */
   readonly optionalQuestions: readonly string[];
   /** The drawing's answer, if any, to each question about a choice, replication or a TTL, by the question's id. */
@@ -44,7 +44,7 @@ export interface Settled extends KnownUses, Pick<Consequences, 'standIn' | 'hasS
   readonly notes: readonly string[];
 }
 
-type Step = (layout: Layout, settled: Settled) => Settled;
+type Step = (layout: ChallengeLayout, settled: BindingState) => BindingState;
 
 /** A later use replaces an earlier one at the same box, so an answer overrules an addition, and that the drawing. */
 const STEPS: readonly Step[] = [
@@ -59,9 +59,9 @@ const STEPS: readonly Step[] = [
   (layout, settled) => askAll(layout, settled, 'questions'),
 ];
 
-export function settle(layout: Layout): Settled {
+export function settle(layout: ChallengeLayout): BindingState {
   const read = layout.boxes.flatMap((box) => readUses(layout, box));
-  return STEPS.reduce<Settled>((settled, step) => step(layout, settled), {
+  return STEPS.reduce<BindingState>((settled, step) => step(layout, settled), {
     ...layout.asked,
     read,
     drawn: read.filter((use) => !Number.isNaN(use.value) && isMeant(layout, use)),
@@ -74,7 +74,7 @@ export function settle(layout: Layout): Settled {
   });
 }
 
-function applyAdded(layout: Layout, start: Settled): Settled {
+function applyAdded(layout: ChallengeLayout, start: BindingState): BindingState {
   return layout.input.approach.mechanisms.reduce((before, added) => {
     const { mechanism } = added;
     const [box, value] = [layout.model.components.get(added.box), parseAmount(mechanism, added.value ?? '')];
@@ -91,7 +91,7 @@ function applyAdded(layout: Layout, start: Settled): Settled {
 }
 
 /** Merely leaving out a mechanism that gives wrong answers would hide that from the candidate. */
-function objectTo(layout: Layout, use: Use): string | undefined {
+function objectTo(layout: ChallengeLayout, use: MechanismUse): string | undefined {
   const [{ challenge, struck, numbers }, { mechanism, box }] = [layout, use];
   const isFalseAnswer = box === struck && MECHANISMS[mechanism].answersInstead && maxOf(layout, use) === 0;
   if (!isFalseAnswer && !challenge.rulesOut?.includes(mechanism)) return undefined;
@@ -100,8 +100,8 @@ function objectTo(layout: Layout, use: Use): string | undefined {
 }
 
 /** A setting that can't act is listed as untested, but a candidate who drew it as the fix has to hear why. */
-function refuseMisplacedFixes(layout: Layout, settled: Settled): Settled {
-  const isInVain = (use: Use): boolean =>
+function refuseMisplacedFixes(layout: ChallengeLayout, settled: BindingState): BindingState {
+  const isInVain = (use: MechanismUse): boolean =>
     MECHANISMS[use.mechanism].isDrawnAsFix === true &&
     !Number.isNaN(use.value) &&
     !settled.uses.some(({ mechanism }) => mechanism === use.mechanism) &&
@@ -111,21 +111,22 @@ function refuseMisplacedFixes(layout: Layout, settled: Settled): Settled {
 }
 
 /** A label such as "batched" names a mechanism without its number. We only ask if no other box has settled it. */
-function askForMissingNumbers(layout: Layout, start: Settled): Settled {
+function askForMissingNumbers(layout: ChallengeLayout, start: BindingState): BindingState {
   const named = start.read.filter((use) => Number.isNaN(use.value) && isMeant(layout, use));
   return named.reduce((settled, { mechanism, box }) => {
-    const isReplacement = (use: Use): boolean => use.box === box && MECHANISMS[use.mechanism].replaces === mechanism;
+    const isReplacement = (use: MechanismUse): boolean =>
+      use.box === box && MECHANISMS[use.mechanism].replaces === mechanism;
     if (settled.uses.some((use) => use.mechanism === mechanism || isReplacement(use))) return settled;
     const text = `Your drawing suggests “${MECHANISMS[mechanism].label}” for ${box.name}. With what number? Type "none" if it doesn’t apply.`;
     return ask(layout, settled, mechanism, { box, text });
   }, start);
 }
 
-function askForTtls(layout: Layout, settled: Settled): Settled {
+function askForTtls(layout: ChallengeLayout, settled: BindingState): BindingState {
   const asking = new Questions(layout.model, layout.input.approach.answers);
   const design = {
     targetsAt: (box: Component) => layout.targetsAt(box),
-    effectAt: (box: Component, traffic?: Traffic) => effectAt(layout, settled.uses, box, traffic),
+    effectAt: (box: Component, traffic?: OperationLoad) => effectAt(layout, settled.uses, box, traffic),
   };
   const caches = layout.routes.flatMap((route) =>
     route.traffic.goals.fresh === undefined ? [] : cachesOn(design, route),
@@ -138,19 +139,24 @@ function askForTtls(layout: Layout, settled: Settled): Settled {
   return { ...withQuestions(settled, asking.asked), drawnAnswers, ttls: new Map(ttls) };
 }
 
-function askOptional(layout: Layout, before: Settled): Settled {
+function askOptional(layout: ChallengeLayout, before: BindingState): BindingState {
   const after = askAll(layout, before, 'optionalQuestions');
   return { ...after, optionalQuestions: after.questions.slice(before.questions.length).map(({ id }) => id) };
 }
 
-function askAll(layout: Layout, start: Settled, kind: 'questions' | 'optionalQuestions'): Settled {
+function askAll(layout: ChallengeLayout, start: BindingState, kind: 'questions' | 'optionalQuestions'): BindingState {
   const all = (Object.keys(MECHANISMS) as MechanismId[]).flatMap((mechanism) =>
     (MECHANISMS[mechanism][kind]?.(layout, start) ?? []).map((question) => ({ mechanism, question })),
   );
   return all.reduce((settled, { mechanism, question }) => ask(layout, settled, mechanism, question), start);
 }
 
-function ask(layout: Layout, before: Settled, mechanism: MechanismId, question: MechanismQuestion): Settled {
+function ask(
+  layout: ChallengeLayout,
+  before: BindingState,
+  mechanism: MechanismId,
+  question: MechanismQuestion,
+): BindingState {
   const asking = new Questions(layout.model, layout.input.approach.answers);
   const value = askForValue(layout, asking, mechanism, question);
   const settled = withQuestions(before, asking.asked);
@@ -161,7 +167,7 @@ function ask(layout: Layout, before: Settled, mechanism: MechanismId, question: 
 
 /** Undefined while the question is open, and for "none" or "no". */
 function askForValue(
-  layout: Layout,
+  layout: ChallengeLayout,
   asking: Questions,
   mechanism: MechanismId,
   { box, text, drawn }: MechanismQuestion,
@@ -177,17 +183,17 @@ function askForValue(
 }
 
 /** A question that several steps raise is asked once, in the words of the first. */
-function withQuestions(settled: Settled, more: readonly ChallengeQuestion[]): Settled {
+function withQuestions(settled: BindingState, more: readonly ChallengeQuestion[]): BindingState {
   const all = [...settled.questions, ...more];
   return { ...settled, questions: all.filter((each) => each === all.find(({ id }) => id === each.id)) };
 }
 
-function applyAll(layout: Layout, start: Settled, uses: readonly Use[]): Settled {
+function applyAll(layout: ChallengeLayout, start: BindingState, uses: readonly MechanismUse[]): BindingState {
   return uses.reduce((settled, use) => apply(layout, settled, use), start);
 }
 
 /** Gives the run as much of a mechanism as the challenge allows, and records why that is less than was wanted. */
-function apply(layout: Layout, before: Settled, use: Use): Settled {
+function apply(layout: ChallengeLayout, before: BindingState, use: MechanismUse): BindingState {
   const max = maxOf(layout, use);
   const settled = max > 0 ? withUse(layout, before, { ...use, value: Math.min(use.value, max) }) : before;
   if (use.value <= max) return settled;
@@ -199,7 +205,7 @@ function apply(layout: Layout, before: Settled, use: Use): Settled {
   return { ...settled, refusals: new Map(settled.refusals).set(idOfUse(use.mechanism, use.box.id), refusal) };
 }
 
-function withUse(layout: Layout, settled: Settled, use: Use): Settled {
+function withUse(layout: ChallengeLayout, settled: BindingState, use: MechanismUse): BindingState {
   const { uses, notes, objections } = settled;
   const earlier = findUse(uses, use.mechanism, use.box);
   const { note, objection, ...standIn } = MECHANISMS[use.mechanism].consequencesOf?.(layout, use.box) ?? {};

@@ -2,8 +2,8 @@
 import { formatNumber } from '../../../../shared/util/numbers.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import type { Binding } from './binding.ts';
-import type { Traffic } from '../challenge.ts';
-import type { Use } from '../mechanisms/mechanism.ts';
+import type { OperationLoad } from '../challenge.ts';
+import type { MechanismUse } from '../mechanisms/mechanism.ts';
 import {
   isConcurrencyLimit,
   isRateLimit,
@@ -12,10 +12,14 @@ import {
   tellMechanism,
   tellUse,
 } from '../mechanisms/registry.ts';
-import { chainTo, nameRoutes, type Stop } from '../layout/routes.ts';
+import { chainTo, nameRoutes, type RouteStop } from '../layout/routes.ts';
 
 /** The bulkhead that decides how many of an operation's requests a box admits, unless a rate limit does. */
-export function findLimitingBulkhead(binding: Binding, box: Component, traffic: Traffic): Use | undefined {
+export function findLimitingBulkhead(
+  binding: Binding,
+  box: Component,
+  traffic: OperationLoad,
+): MechanismUse | undefined {
   const stop = binding.routes.find((route) => route.traffic === traffic)?.stops.find((each) => each.box === box);
   const [uses, { admits }] = [stop ? binding.usesOn(stop, traffic) : [], binding.effectAt(box, traffic)];
   if (admits === undefined || uses.some((use) => isRateLimit(use) && use.value === admits)) return undefined;
@@ -27,7 +31,7 @@ export function findLimitingBulkhead(binding: Binding, box: Component, traffic: 
  * would wait at a box with priority lines up at the boxes behind it, as far as the next queue.
  */
 export function servesUrgentFirst(binding: Binding, box: Component): boolean {
-  const isOrdered = (stop: Stop): boolean => {
+  const isOrdered = (stop: RouteStop): boolean => {
     const chain = chainTo(stop);
     const from = chain.findLastIndex((each) => binding.usesAt(each.box).some(reorders));
     return from >= 0 && !chain.slice(from + 1).some((each) => binding.stops.some(({ buffer }) => buffer === each.box));
@@ -39,7 +43,7 @@ export function servesUrgentFirst(binding: Binding, box: Component): boolean {
  * A queue's limit is on what leaves it, and a limit that spares urgent work isn't a total.
  * @param subject the box that the sentence is about, which needn't be named again
  */
-export function tellUseIn(binding: Binding, use: Use, subject?: Component): string {
+export function tellUseIn(binding: Binding, use: MechanismUse, subject?: Component): string {
   const { mechanism, box, value } = use;
   const isQueue = binding.stops.some(({ buffer }) => buffer === box);
   if (isQueue && isRateLimit(use)) return `${box.name} drained at ${formatNumber(value)} req/s`;

@@ -5,7 +5,7 @@ import type { Component } from '../../../drawing/model/model.ts';
 import { about, duration } from '../../../report/words.ts';
 import type { Binding } from '../binding/binding.ts';
 import { ceilingOf, heatOf, isCalculable } from './calculated.ts';
-import type { Target } from '../challenge.ts';
+import type { TargetBox } from '../challenge.ts';
 import { arrivalsOf, demandAt } from './demand.ts';
 import { tellDeadline } from '../verdict/goal-words.ts';
 import { leastRateOf, limitOn } from '../run/goals.ts';
@@ -22,7 +22,7 @@ export function tellArithmetic(binding: Binding): readonly string[] {
 function tellLoad(
   binding: Binding,
   box: Component,
-  { utilization: { atLeast = 0, below = 1 } = {} }: Target,
+  { utilization: { atLeast = 0, below = 1 } = {} }: TargetBox,
 ): string[] {
   const { numbers } = binding;
   const [{ load }, most, servers] = [demandAt(binding, box), ceilingOf(binding, box), binding.serversOf(box)];

@@ -4,14 +4,14 @@ import { SECOND } from '../../../../engine/sim/time.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { about, duration } from '../../../report/words.ts';
 import type { Binding } from '../binding/binding.ts';
-import type { Target, Traffic } from '../challenge.ts';
+import type { TargetBox, OperationLoad } from '../challenge.ts';
 import { cachesOn, demandAt, workAt } from './demand.ts';
 import { describeGoal } from '../verdict/goal-words.ts';
-import { limitOn, type Cause, type Measurement } from '../run/goals.ts';
-import type { Use } from '../mechanisms/mechanism.ts';
+import { limitOn, type Cause, type GoalSummary } from '../run/goals.ts';
+import type { MechanismUse } from '../mechanisms/mechanism.ts';
 import { isTimeLimit, MECHANISMS, reorders } from '../mechanisms/registry.ts';
 import { isServerless } from '../layout/roles.ts';
-import { chainTo, drawnConcurrency, type Route, type Stop } from '../layout/routes.ts';
+import { chainTo, drawnConcurrency, type Route, type RouteStop } from '../layout/routes.ts';
 import { drawnShedding } from '../binding/shedding.ts';
 
 /** Misses that make a run pointless, because the design doesn't do its job even when it's fast. */
@@ -62,7 +62,7 @@ export function tellLimit(
 }
 
 /** Whether all that an operation brings to a box has to be served. With a deadline, what isn't shed can't pile up. */
-function mustKeepUp(binding: Binding, box: Component, { goals, mayWait, seconds }: Traffic): boolean {
+function mustKeepUp(binding: Binding, box: Component, { goals, mayWait, seconds }: OperationLoad): boolean {
   if (seconds !== undefined) return false;
   if (goals.errors !== undefined && !mayWait) return true;
   return goals.done !== undefined && !isGuarded(binding, box);
@@ -117,8 +117,8 @@ export function utilizationOf(binding: Binding, box: Component): number {
 
 /** Whether a paced queue or a guard keeps work from a box, so that it does less than the demand. */
 export function isHeldBack(binding: Binding, box: Component): boolean {
-  const isPaced = (stop: Stop): boolean => binding.effectAt(stop.box).pace !== undefined;
-  const isQueued = (stop: Stop): boolean =>
+  const isPaced = (stop: RouteStop): boolean => binding.effectAt(stop.box).pace !== undefined;
+  const isQueued = (stop: RouteStop): boolean =>
     chainTo(stop).some((each) => isPaced(each) && (each.buffer ?? each.box) === stop.buffer);
   return isGuarded(binding, box) || binding.stops.some((stop) => stop.box === box && isQueued(stop));
 }
@@ -128,7 +128,8 @@ export function isHeldBack(binding: Binding, box: Component): boolean {
  * mustn't hide that the box is overloaded.
  */
 function isGuarded(binding: Binding, box: Component): boolean {
-  const isRoutine = (use: Use): boolean => isTimeLimit(use) && box !== binding.struck && binding.isAsDrawn(use);
+  const isRoutine = (use: MechanismUse): boolean =>
+    isTimeLimit(use) && box !== binding.struck && binding.isAsDrawn(use);
   const guards = binding.usesAt(box).filter(({ mechanism }) => MECHANISMS[mechanism].sheds);
   return !guards.every(isRoutine) || hasFullQueue(binding, box);
 }
@@ -182,7 +183,7 @@ function unfilledStores({ targets, routes, struck }: Binding): readonly string[]
     const filling = stops.find((stop) => stop.box === box);
     if (!filling) return `Nothing fills ${box.name}: the path of “${name}” doesn’t reach it.`;
     const troubled = stops.find((stop) => stop.box === struck);
-    const waits = (stop: Stop): boolean => stop.box === troubled?.caller?.box && stop.box.role === 'server';
+    const waits = (stop: RouteStop): boolean => stop.box === troubled?.caller?.box && stop.box.role === 'server';
     const writer = chainTo(filling).find((stop) => stop === troubled || waits(stop));
     if (writer) {
       const cause = writer === troubled ? 'is in trouble' : `also waits for ${struck!.name}`;
@@ -199,7 +200,7 @@ function unfilledStores({ targets, routes, struck }: Binding): readonly string[]
 }
 
 /** A cache can fetch a copy just before it expires in the next one, so their TTLs add up. */
-export function measureFreshness(binding: Binding): readonly Measurement[] {
+export function measureFreshness(binding: Binding): readonly GoalSummary[] {
   return binding.routes.flatMap((route) => {
     const { name, goals, lag = 0 } = route.traffic;
     if (goals.fresh === undefined) return [];
@@ -227,7 +228,7 @@ export function measureFreshness(binding: Binding): readonly Measurement[] {
  */
 export function hasIdleServers(
   binding: Binding,
-  { id, utilization: { atLeast = 0, below = 1 } = {} }: Target,
+  { id, utilization: { atLeast = 0, below = 1 } = {} }: TargetBox,
 ): boolean {
   const { numbers, targets } = binding;
   const box = targets.get(id)!;

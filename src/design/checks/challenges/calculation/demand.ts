@@ -1,17 +1,17 @@
 /** What a challenge's operations ask of each box, after caches and mechanisms. */
 import type { Component } from '../../../drawing/model/model.ts';
-import type { Traffic } from '../challenge.ts';
-import type { Layout } from '../layout/layout.ts';
+import type { OperationLoad } from '../challenge.ts';
+import type { ChallengeLayout } from '../layout/layout.ts';
 import { isCacheFor, isSideCache } from '../layout/caches.ts';
-import type { Effect } from '../mechanisms/mechanism.ts';
-import { chainTo, mayCopyLocally, type Route, type Stop } from '../layout/routes.ts';
+import type { MechanismEffect } from '../mechanisms/mechanism.ts';
+import { chainTo, mayCopyLocally, type Route, type RouteStop } from '../layout/routes.ts';
 
 /** The part of a binding that shows where the caches are. It's known before we ask for their TTLs. */
-interface Effects extends Pick<Layout, 'targetsAt'> {
-  effectAt(box: Component, traffic?: Traffic): Effect;
+interface Effects extends Pick<ChallengeLayout, 'targetsAt'> {
+  effectAt(box: Component, traffic?: OperationLoad): MechanismEffect;
 }
 
-interface Binding extends Effects, Pick<Layout, 'numbers' | 'routes'> {
+interface Binding extends Effects, Pick<ChallengeLayout, 'numbers' | 'routes'> {
   readonly ttls: ReadonlyMap<Component, number>;
 }
 
@@ -25,7 +25,7 @@ export interface Arrivals {
 }
 
 /** The calculated units of work a second at a box. 100 posts a second with 200 followers each are a load of 20,000. */
-export interface Demand {
+export interface BoxDemand {
   readonly load: number;
   /** The part of the load that is for the hot key. */
   readonly hotLoad: number;
@@ -40,13 +40,13 @@ export function arrivalsOf(binding: Binding, { traffic, stops }: Route): Arrival
 }
 
 /** The units of work that one request causes at a box. */
-export function workAt(binding: Binding, box: Component, traffic: Traffic): number {
+export function workAt(binding: Binding, box: Component, traffic: OperationLoad): number {
   const factors = binding.targetsAt(box).map(({ id }) => binding.numbers.of(traffic.work?.[id] ?? 1));
   return factors.reduce((product, factor) => product * factor, binding.effectAt(box, traffic).work ?? 1);
 }
 
 /** A burst counts as spread over the time in which it has to be done. */
-export function demandAt(binding: Binding, box: Component, routes = binding.routes): Demand {
+export function demandAt(binding: Binding, box: Component, routes = binding.routes): BoxDemand {
   const { numbers } = binding;
   let [load, hotLoad] = [0, 0];
   for (const route of routes) {
@@ -57,7 +57,7 @@ export function demandAt(binding: Binding, box: Component, routes = binding.rout
     const allowed = traffic.seconds === undefined ? 0 : numbers.of(traffic.goals.done ?? 0);
     // A request that one box has rejected makes no further calls.
     const earlier = stops.slice(0, stops.indexOf(stop)).filter(({ buffer }) => !buffer);
-    const admitted = (each: Stop): number => binding.effectAt(each.box, traffic).admits ?? Infinity;
+    const admitted = (each: RouteStop): number => binding.effectAt(each.box, traffic).admits ?? Infinity;
     const passing = chainTo(stop).reduce(
       (before, each) => Math.min(before * missRateBefore(binding, each, route), admitted(each)),
       Math.min((rate * seconds) / Math.max(seconds, allowed), ...earlier.map(admitted)),
@@ -70,7 +70,7 @@ export function demandAt(binding: Binding, box: Component, routes = binding.rout
 }
 
 /** The requests a second of an operation that get past the caches to a stop, if no limit holds any back. */
-export function unlimitedRateAt(binding: Binding, stop: Stop, route: Route): number {
+export function unlimitedRateAt(binding: Binding, stop: RouteStop, route: Route): number {
   return chainTo(stop).reduce(
     (rate, each) => rate * missRateBefore(binding, each, route),
     arrivalsOf(binding, route).rate,
@@ -79,18 +79,18 @@ export function unlimitedRateAt(binding: Binding, stop: Stop, route: Route): num
 
 /** The boxes that keep a copy of what an operation reads, in the order of its path. */
 export function cachesOn(binding: Effects, route: Route): readonly Component[] {
-  const isCache = (stop: Stop): boolean => isSharedCache(binding, stop, route) || hasCopy(binding, stop, route);
+  const isCache = (stop: RouteStop): boolean => isSharedCache(binding, stop, route) || hasCopy(binding, stop, route);
   return route.stops.filter(isCache).map(({ box }) => box);
 }
 
 /** Only the first cache on a route has hits: what it misses is what can't be cached, or has expired. */
-export function missRateBefore(binding: Binding, stop: Stop, route: Route): number {
+export function missRateBefore(binding: Binding, stop: RouteStop, route: Route): number {
   const { traffic, stops } = route;
-  const isLookup = (each: Stop): boolean =>
+  const isLookup = (each: RouteStop): boolean =>
     isSharedCache(binding, each, route) &&
     isSideCache(traffic, each.box) &&
     !stops.some(({ caller }) => caller === each);
-  const answers = (each: Stop): boolean =>
+  const answers = (each: RouteStop): boolean =>
     isSharedCache(binding, each, route) ||
     hasCopy(binding, each, route) ||
     stops.some((other) => other.caller === each && isLookup(other));
@@ -103,10 +103,10 @@ export function missRateBefore(binding: Binding, stop: Stop, route: Route): numb
   return Math.min(1, Math.max(1 - numbers.of(traffic.hitRate!), refreshes / numbers.of(traffic.rate)));
 }
 
-function isSharedCache(binding: Effects, { box }: Stop, { traffic }: Route): boolean {
+function isSharedCache(binding: Effects, { box }: RouteStop, { traffic }: Route): boolean {
   return isCacheFor(traffic, box) && binding.targetsAt(box).length === 0;
 }
 
-function hasCopy(binding: Effects, { box }: Stop, route: Route): boolean {
+function hasCopy(binding: Effects, { box }: RouteStop, route: Route): boolean {
   return mayCopyLocally(route) && binding.effectAt(box, route.traffic).keepsCopy === true;
 }

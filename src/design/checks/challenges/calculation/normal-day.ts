@@ -3,12 +3,12 @@ import { SECOND } from '../../../../engine/sim/time.ts';
 import type { Binding } from '../binding/binding.ts';
 import { ceilingOf } from './calculated.ts';
 import { unlimitedRateAt, workAt } from './demand.ts';
-import type { Cause, Measurement } from '../run/goals.ts';
-import type { HealthyCalls, Use } from '../mechanisms/mechanism.ts';
+import type { Cause, GoalSummary } from '../run/goals.ts';
+import type { HealthyCalls, MechanismUse } from '../mechanisms/mechanism.ts';
 import { MECHANISMS } from '../mechanisms/registry.ts';
-import { chainTo, type Route, type Stop } from '../layout/routes.ts';
+import { chainTo, type Route, type RouteStop } from '../layout/routes.ts';
 
-export function measureGuards(binding: Binding): readonly Measurement[] {
+export function measureGuards(binding: Binding): readonly GoalSummary[] {
   return findTightGuards(binding).map(({ box, sentence }) => ({
     isMet: false,
     sentence,
@@ -37,7 +37,7 @@ export function findTightGuards(binding: Binding): readonly Cause[] {
 /** A burst, a job with a deadline and more than a healthy box can take are no normal day, and may be held back. */
 function isEveryday(binding: Binding, route: Route): boolean {
   const { traffic, stops } = route;
-  const fits = (stop: Stop): boolean =>
+  const fits = (stop: RouteStop): boolean =>
     unlimitedRateAt(binding, stop, route) * workAt(binding, stop.box, traffic) <= ceilingOf(binding, stop.box);
   return traffic.seconds === undefined && traffic.goals.total === undefined && stops.every(fits);
 }
@@ -46,7 +46,7 @@ function isEveryday(binding: Binding, route: Route): boolean {
 function findHealthyCalls(
   binding: Binding,
   routes: readonly Route[],
-  { mechanism, box }: Use,
+  { mechanism, box }: MechanismUse,
   caller: string | undefined,
 ): HealthyCalls | undefined {
   const calls = routes.flatMap((route) => {

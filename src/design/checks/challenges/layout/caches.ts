@@ -1,10 +1,10 @@
 /** Which of a drawing's boxes can answer an operation from a copy. */
 import { affirms } from '../../../drawing/model/mentions.ts';
 import type { Component } from '../../../drawing/model/model.ts';
-import type { Operation } from '../challenge.ts';
+import type { ChallengeOperation } from '../challenge.ts';
 import { roleIn } from './roles.ts';
 
-export function isCacheFor({ hitRate, cachedBy }: Operation, box: Component): boolean {
+export function isCacheFor({ hitRate, cachedBy }: ChallengeOperation, box: Component): boolean {
   const role = roleIn(box);
   if (hitRate === undefined || (role !== 'cache' && role !== 'cdn')) return false;
   return (cachedBy?.includes(role) ?? true) && !isOnlyForLocks(box);
@@ -16,6 +16,6 @@ function isOnlyForLocks({ words }: Component): boolean {
 }
 
 /** A CDN only helps requests that pass through it. */
-export function isSideCache(traffic: Operation, box: Component): boolean {
+export function isSideCache(traffic: ChallengeOperation, box: Component): boolean {
   return box.role !== 'cdn' && isCacheFor(traffic, box);
 }

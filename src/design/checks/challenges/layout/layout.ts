@@ -3,36 +3,44 @@ import type { ChallengeQuestion, Unmodeled } from '../../../../shared/contract/d
 import type { Component, DesignModel } from '../../../drawing/model/model.ts';
 import { readAsDrawn } from '../../../drawing/model/read-model.ts';
 import { cacheRecent } from '../../../drawing/reading/recent.ts';
-import type { Allowance, Capacity, ChallengeInput, Option, RunChallenge, Target, Traffic } from '../challenge.ts';
+import type {
+  AllowedMechanisms,
+  Capacity,
+  ChallengeInput,
+  ChoiceOption,
+  RunChallenge,
+  TargetBox,
+  OperationLoad,
+} from '../challenge.ts';
 import { failoverTimeOf } from './failover.ts';
 import { isShownAs, findUnmetNeed } from './needs.ts';
-import { Numbers } from './numbers.ts';
-import { mergeTiers, type Tier } from './peers.ts';
-import { Questions, tellReplication, type Replication } from './questions.ts';
+import { ChallengeNumbers } from './numbers.ts';
+import { mergeTiers, type BoxTier } from './peers.ts';
+import { Questions, tellReplication, type ReplicationMode } from './questions.ts';
 import { isServerless, roleIn } from './roles.ts';
-import { buildRoute, type Route, type Stop } from './routes.ts';
+import { buildRoute, type Route, type RouteStop } from './routes.ts';
 
 /**
  * A challenge on one drawing, before any mechanism. The author only knows targets, such as "the store for orders".
  * The layout says that this is the candidate's "Orders DB", how requests get there, and what it can take.
  */
-export class Layout {
+export class ChallengeLayout {
   readonly input: ChallengeInput;
   readonly challenge: RunChallenge;
   readonly model: DesignModel;
-  readonly numbers: Numbers;
+  readonly numbers: ChallengeNumbers;
   /** The target boxes, by the id of a target. */
   readonly targets: ReadonlyMap<string, Component>;
   /** The targets that are drawn as several boxes. `model` and `routes` have one box for each. */
-  readonly tiers: readonly Tier[] = [];
+  readonly tiers: readonly BoxTier[] = [];
   /** The route of each operation, as it is drawn. Empty while a box is open. */
   readonly paths: readonly Route[] = [];
   /** The route of each operation as it runs, once the choices have settled their numbers. */
   readonly routes: readonly Route[] = [];
   /** The candidate's answers to the choices. */
-  readonly chosen: readonly Option[];
+  readonly chosen: readonly ChoiceOption[];
   /** How the box that fails over replicates. */
-  readonly replication: Replication | undefined;
+  readonly replication: ReplicationMode | undefined;
   /** Why the challenge can't run on the boxes that are named, which may still be right. */
   readonly unmodeled: Unmodeled | undefined;
   /** The questions about boxes, choices and replication, the drawing's answers to them, and what the answers mean. */
@@ -49,7 +57,7 @@ export class Layout {
     this.input = input;
     this.challenge = challenge;
     this.model = readModelCached(text);
-    this.numbers = new Numbers(challenge, variant);
+    this.numbers = new ChallengeNumbers(challenge, variant);
     const asking = new Questions(this.model, approach.answers);
     const notes: string[] = [];
     this.asked = { questions: asking.asked, drawnAnswers: asking.drawnAnswers, notes };
@@ -74,7 +82,7 @@ export class Layout {
     if (this.replication) notes.push(tellReplication(this.replication, this.struck!));
   }
 
-  get stops(): readonly Stop[] {
+  get stops(): readonly RouteStop[] {
     return this.routes.flatMap(({ stops }) => stops);
   }
 
@@ -96,12 +104,12 @@ export class Layout {
   }
 
   /** The operation that may wait or be shed, such as a backfill beside checkouts. */
-  get deferrable(): Traffic | undefined {
+  get deferrable(): OperationLoad | undefined {
     return this.challenge.traffic.find(({ mayWait }) => mayWait);
   }
 
   /** Whether the challenge has another operation that may wait instead of this one. */
-  isUrgent({ mayWait }: Traffic): boolean {
+  isUrgent({ mayWait }: OperationLoad): boolean {
     return !mayWait && this.deferrable !== undefined;
   }
 
@@ -115,7 +123,7 @@ export class Layout {
   }
 
   /** Whether a target's limits have their numbers, which an open choice can still decide. */
-  hasNumbersFor(target: Target): boolean {
+  hasNumbersFor(target: TargetBox): boolean {
     const box = this.targets.get(target.id);
     return (box ? this.targetsAt(box) : [target]).every(({ takes, inMemory = {}, instead = [] }) =>
       [takes, inMemory, ...instead.map((each) => each.takes)].every((capacity) => this.numbers.hasAllOf(capacity)),
@@ -155,8 +163,8 @@ export class Layout {
   }
 
   /** What the challenge allows at a box. If it is the target twice, the first target decides. */
-  allowedAt(box: Component): Allowance<number> {
-    const all = this.targetsAt(box).reduce<Allowance>((first, { allows }) => ({ ...allows, ...first }), {});
+  allowedAt(box: Component): AllowedMechanisms<number> {
+    const all = this.targetsAt(box).reduce<AllowedMechanisms>((first, { allows }) => ({ ...allows, ...first }), {});
     const { fallback = false, priority = true, ...amounts } = all;
     return { ...this.numbers.ofEach(amounts), fallback, priority };
   }
@@ -179,7 +187,7 @@ export class Layout {
     return replicas > 0 && replicaReads && this.canReadReplicasOf(box) ? 1 + replicas : 1;
   }
 
-  targetsAt(box: Component): readonly Target[] {
+  targetsAt(box: Component): readonly TargetBox[] {
     return this.challenge.boxes.filter(({ id }) => this.targets.get(id) === box);
   }
 

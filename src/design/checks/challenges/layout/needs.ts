@@ -2,22 +2,22 @@
 import type { Unmodeled } from '../../../../shared/contract/design/challenge.ts';
 import { affirms } from '../../../drawing/model/mentions.ts';
 import type { Component, DesignModel } from '../../../drawing/model/model.ts';
-import type { Need, Option, Target } from '../challenge.ts';
+import type { BoxRequirement, ChoiceOption, TargetBox } from '../challenge.ts';
 import { roleIn } from './roles.ts';
 
 /** Whether a box can be what is needed. A kind that we only guessed rules nothing out. */
-export function meets(box: Component, need: Need): boolean {
+export function meets(box: Component, need: BoxRequirement): boolean {
   return isShownAs(box, box.kindOrigin === 'assumed' ? { ...need, by: [roleIn(box)] } : need);
 }
 
 /** Whether a box's kind or label shows that it is what is needed. */
-export function isShownAs(box: Component, { by, words, unless }: Omit<Need, 'what'>): boolean {
+export function isShownAs(box: Component, { by, words, unless }: Omit<BoxRequirement, 'what'>): boolean {
   return !affirms(box.words.slice(0, 1), unless) && (by.includes(roleIn(box)) || affirms(box.words, words));
 }
 
 /** The boxes that a target's limits can stand for. */
 export function findEligibleBoxes(
-  { by, needs, inMemory, instead = [] }: Target,
+  { by, needs, inMemory, instead = [] }: TargetBox,
   { components }: DesignModel,
 ): readonly Component[] {
   const all = [...components.values()];
@@ -44,7 +44,11 @@ export function findEligibleBoxes(
  * Why a box may not be its target, or may not do a chosen option. Undefined if the drawing shows that it can. A label
  * without the usual terms may name a product that we don't know, so this is never a flaw.
  */
-export function findUnmetNeed(box: Component, target: Target, chosen: readonly Option[]): Unmodeled | undefined {
+export function findUnmetNeed(
+  box: Component,
+  target: TargetBox,
+  chosen: readonly ChoiceOption[],
+): Unmodeled | undefined {
   const claims = [
     ...chosen.map(({ label, needs }) => ({ claim: `“${label}”`, need: needs?.[target.id] })),
     { claim: 'This', need: target.needs },

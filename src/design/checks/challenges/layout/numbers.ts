@@ -1,9 +1,9 @@
 /** The numbers of a challenge, in one variant and after the candidate's choices. */
 import { formatNumber } from '../../../../shared/util/numbers.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
-import { variantsOf, type Amount, type Capacity, type RunChallenge } from '../challenge.ts';
+import { variantsOf, type NumberExpression, type Capacity, type RunChallenge } from '../challenge.ts';
 
-export class Numbers {
+export class ChallengeNumbers {
   private readonly values = new Map<string, number>();
 
   constructor(challenge: RunChallenge, variant: number) {
@@ -12,18 +12,18 @@ export class Numbers {
       this.values.set(name, typeof values === 'number' ? values : values[index % values.length]!);
   }
 
-  define(amounts: Readonly<Record<string, Amount>>): void {
+  define(amounts: Readonly<Record<string, NumberExpression>>): void {
     for (const [name, amount] of Object.entries(amounts)) this.values.set(name, this.of(amount));
   }
 
   /** Whether an amount has a value yet. */
-  has(amount: Amount): boolean {
+  has(amount: NumberExpression): boolean {
     if (typeof amount !== 'object') return typeof amount === 'number' || this.values.has(amount);
     return [...amount.times, ...(amount.over ?? [])].every((factor) => this.has(factor));
   }
 
   /** The value of an amount. @throws UserError for an unknown name */
-  of(amount: Amount): number {
+  of(amount: NumberExpression): number {
     if (typeof amount === 'number') return amount;
     if (typeof amount === 'object') return this.product(amount.times) / this.product(amount.over ?? []);
     const value = this.values.get(amount);
@@ -40,7 +40,7 @@ export class Numbers {
     return { unit, ...this.ofEach(amounts) };
   }
 
-  ofEach(amounts: Readonly<Record<string, Amount>>): Record<string, number> {
+  ofEach(amounts: Readonly<Record<string, NumberExpression>>): Record<string, number> {
     return Object.fromEntries(Object.entries(amounts).map(([name, amount]) => [name, this.of(amount)]));
   }
 
@@ -49,7 +49,7 @@ export class Numbers {
     return text.replaceAll(/\{(\w+)\}/g, (_, name: string) => formatNumber(this.of(name), 3));
   }
 
-  private product(factors: readonly Amount[]): number {
+  private product(factors: readonly NumberExpression[]): number {
     return factors.reduce<number>((product, factor) => product * this.of(factor), 1);
   }
 }

@@ -5,7 +5,7 @@ import { replicasOf } from '../../../run/routes.ts';
 import { areTwins } from '../../paths/paths.ts';
 
 /** The boxes that share one target's load, such as "Replica A" and "Replica B". The first stands for all in a run. */
-export type Tier = readonly Component[];
+export type BoxTier = readonly Component[];
 
 interface Walked {
   readonly traffic: { readonly name: string };
@@ -32,14 +32,14 @@ export function replicates(primary: Component, replica: Component, { design }: D
 }
 
 /** A target box and those of its peers that aren't targets themselves. */
-export function findTier(box: Component, targets: ReadonlyMap<string, Component>, model: DesignModel): Tier {
+export function findTier(box: Component, targets: ReadonlyMap<string, Component>, model: DesignModel): BoxTier {
   return [box, ...findPeers(box, model).filter((peer) => ![...targets.values()].includes(peer))];
 }
 
 /** The drawing, the targets and the paths with one box for each tier. Only the boxes that a path passes count. */
 export function mergeTiers(model: DesignModel, named: ReadonlyMap<string, Component>, routes: readonly Walked[]) {
   const isVisited = ({ id }: Component): boolean => routes.some(({ visits }) => visits.includes(id));
-  const visitedTierOf = (box: Component): Tier => findTier(box, named, model).filter(isVisited);
+  const visitedTierOf = (box: Component): BoxTier => findTier(box, named, model).filter(isVisited);
   const tiers = [...new Set(named.values())].map(visitedTierOf).filter(({ length }) => length > 1);
   const idOf = (id: string): string => tiers.find((tier) => tier.some((box) => box.id === id))?.[0]!.id ?? id;
   const components = new Map([...model.components].filter(([id]) => idOf(id) === id));
@@ -55,20 +55,20 @@ export function mergeTiers(model: DesignModel, named: ReadonlyMap<string, Compon
   };
 }
 
-export function tellTier(tier: Tier): string {
+export function tellTier(tier: BoxTier): string {
   const areNamesakes = new Set(tier.map(({ name }) => name)).size < tier.length;
   const names = tier.map(({ name, label }) => (areNamesakes ? `“${label}”` : name));
   return `${listed(names)} share the load evenly, and every number is for all of them together.`;
 }
 
 /** The words that all of its names begin with, as in "Replica (3 boxes)". */
-function nameOf(tier: Tier): string {
+function nameOf(tier: BoxTier): string {
   const [first, ...others] = tier.map(({ name }) => name.split(' ')) as [string[], ...string[][]];
   const differing = first.findIndex((word, index) => others.some((words) => words[index] !== word));
   return `${(differing > 0 ? first.slice(0, differing) : first).join(' ')} (${tier.length} boxes)`;
 }
 
-function boxFor(tier: Tier): Component {
+function boxFor(tier: BoxTier): Component {
   const first = tier[0]!;
   const counts = tier.map(({ drawnSettings }) => drawnSettings.servers);
   const servers = counts.reduce<number>((sum, count) => sum + (count ?? 1), 0);

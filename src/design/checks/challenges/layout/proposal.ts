@@ -4,14 +4,14 @@ import { PathFinder } from '../../paths/paths.ts';
 import { affirms } from '../../../drawing/model/mentions.ts';
 import { isOrigin, type Component, type DesignModel } from '../../../drawing/model/model.ts';
 import { isCacheFor, isSideCache } from './caches.ts';
-import type { Operation } from '../challenge.ts';
+import type { ChallengeOperation } from '../challenge.ts';
 import { areCopies, replicates, findTier } from './peers.ts';
 import { roleIn } from './roles.ts';
 
 /** Proposes a path, as the ids of its boxes in order. */
 export function propose(
-  traffic: Operation,
-  all: readonly Operation[],
+  traffic: ChallengeOperation,
+  all: readonly ChallengeOperation[],
   targets: ReadonlyMap<string, Component>,
   model: DesignModel,
 ): readonly string[] {
@@ -37,7 +37,7 @@ export function propose(
  * Picks the box at which an operation enters a tier. Writes go to the primary, and reads to a replica that a service
  * calls.
  */
-function chooseEntry(tier: readonly Component[], { does }: Operation, model: DesignModel): Component {
+function chooseEntry(tier: readonly Component[], { does }: ChallengeOperation, model: DesignModel): Component {
   const isCalled = ({ id }: Component): boolean =>
     model.connections.some(({ from, to }) => to === id && passesOn(model.components.get(from)!));
   const isReplica = (box: Component): boolean => tier.some((other) => replicates(other, box, model));
@@ -46,8 +46,8 @@ function chooseEntry(tier: readonly Component[], { does }: Operation, model: Des
 
 function wayThrough(
   goals: readonly Component[],
-  traffic: Operation,
-  all: readonly Operation[],
+  traffic: ChallengeOperation,
+  all: readonly ChallengeOperation[],
   start: Component | undefined,
   model: DesignModel,
 ): readonly string[] {
@@ -129,7 +129,7 @@ function passesOn(box: Component): boolean {
 /**
  * Removes the arrows of boxes that act by themselves, unless they are named for the operation or there are no clients.
  */
-function withoutJobs(model: DesignModel, { words }: Operation): DesignModel {
+function withoutJobs(model: DesignModel, { words }: ChallengeOperation): DesignModel {
   const { components, connections } = model;
   const isClient = (id: string): boolean =>
     isOrigin(components.get(id)!) || affirms(components.get(id)!.words.slice(0, 1), words);

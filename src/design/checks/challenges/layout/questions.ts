@@ -14,17 +14,17 @@ import { SECOND } from '../../../../engine/sim/time.ts';
 import { quantityIn } from '../../../drawing/reading/quantities.ts';
 import { affirms, splitIntoClauses } from '../../../drawing/model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../../../drawing/model/model.ts';
-import type { Choice, Option, Target } from '../challenge.ts';
+import type { DesignChoice, ChoiceOption, TargetBox } from '../challenge.ts';
 import { askAboutProduct, isOnlyForwarding, unmodeled } from '../../unusual-boxes.ts';
 import { findEligibleBoxes, meets } from './needs.ts';
 import { findPeers } from './peers.ts';
 import { roleIn } from './roles.ts';
 
-export type Replication = 'none' | 'asynchronous' | 'synchronous';
+export type ReplicationMode = 'none' | 'asynchronous' | 'synchronous';
 
 type Answer = NonNullable<ChallengeQuestion['answer']>;
 
-const REPLICATION: readonly { readonly id: Replication; readonly label: string }[] = [
+const REPLICATION: readonly { readonly id: ReplicationMode; readonly label: string }[] = [
   { id: 'none', label: 'Once it is on its own disk; backups run every night' },
   { id: 'asynchronous', label: 'Once one node has it; a replica follows within a second' },
   { id: 'synchronous', label: 'Once a standby or a quorum has it too' },
@@ -42,7 +42,7 @@ const YES_OR_NO = [
 const OTHER = { id: SOMETHING_ELSE, label: 'Something else' };
 
 /** The candidate's statement on replication, which a run takes on trust. */
-export function tellReplication(replication: Replication, { name }: Component): string {
+export function tellReplication(replication: ReplicationMode, { name }: Component): string {
   const { label } = REPLICATION.find(({ id }) => id === replication)!;
   return `The run assumes that a write to ${name} is confirmed ${label.toLowerCase()}.`;
 }
@@ -121,7 +121,7 @@ export class Questions {
   }
 
   /** The boxes that are named, by the id of their target. */
-  askBoxes(targets: readonly Target[]): ReadonlyMap<string, Component> {
+  askBoxes(targets: readonly TargetBox[]): ReadonlyMap<string, Component> {
     return new Map(
       targets.flatMap((target) => {
         const box = this.askBox(target);
@@ -134,7 +134,7 @@ export class Questions {
    * The box that is named. The candidate may name any, but one that can't run is only noted in `unmodeled`.
    * @param able those that can run as the target
    */
-  askBox(target: Target, able = findEligibleBoxes(target, this.model)): Component | undefined {
+  askBox(target: TargetBox, able = findEligibleBoxes(target, this.model)): Component | undefined {
     const { id, ask, by, words, needs, proposed } = target;
     const { model } = this;
     const fitting = [...model.components.values()].filter((each) => by.includes(roleIn(each)));
@@ -162,7 +162,7 @@ export class Questions {
     return isAble ? chosen : undefined;
   }
 
-  askChoice({ id, ask, options }: Choice): Option | undefined {
+  askChoice({ id, ask, options }: DesignChoice): ChoiceOption | undefined {
     const drawn = findDrawnOption(options, this.model)?.id;
     this.drawnAnswers.set(id, drawn);
     // Authors tend to list the best option last.
@@ -172,7 +172,7 @@ export class Questions {
     return options.find((option) => option.id === answer);
   }
 
-  askReplication(box: Component): Replication | undefined {
+  askReplication(box: Component): ReplicationMode | undefined {
     this.drawnAnswers.set(REPLICATION_QUESTION, drawnReplication(box));
     const options = REPLICATION.filter(({ id }) => id !== 'synchronous' || canBeSynchronous(box));
     const answer = this.ask(
@@ -221,7 +221,7 @@ export class Questions {
 }
 
 /** What the candidate should know about how we read a box, before it decides a challenge. */
-function adviceOn(box: Component, { inMemory, instead = [] }: Target, isAble: boolean): string | undefined {
+function adviceOn(box: Component, { inMemory, instead = [] }: TargetBox, isAble: boolean): string | undefined {
   const remedy = 'If we misread the box, select it on the board and change its kind.';
   if (box.product) return askAboutProduct(box.name, box.product);
   if (!isAble)
@@ -232,7 +232,10 @@ function adviceOn(box: Component, { inMemory, instead = [] }: Target, isAble: bo
 }
 
 /** A switch that is on selects the first option that has it, and one that is off the first option without any. */
-function findDrawnOption(options: readonly Option[], { components, connections }: DesignModel): Option | undefined {
+function findDrawnOption(
+  options: readonly ChoiceOption[],
+  { components, connections }: DesignModel,
+): ChoiceOption | undefined {
   const boxes = [...components.values()];
   const switched = options.find(({ setting }) => setting && boxes.some((box) => box.drawnSettings[setting]));
   if (switched) return switched;
@@ -258,7 +261,7 @@ function drawnTtl({ id }: Component, { source }: DesignModel): string | undefine
   return time && String(time.amount / SECOND);
 }
 
-function drawnReplication({ kind, kindOrigin, drawnSettings }: Component): Replication | undefined {
+function drawnReplication({ kind, kindOrigin, drawnSettings }: Component): ReplicationMode | undefined {
   const isStated = drawnSettings.synchronous !== undefined || drawnSettings.multiZone === true;
   if (drawnSettings.replicas === 0) return 'none';
   if (!kind || !(isStated || (KINDS[kind].isManaged && kindOrigin === 'drawn'))) return undefined;

@@ -6,7 +6,7 @@ import { findFeed, type Fed } from '../../paths/feeds.ts';
 import { linksIn } from '../../paths/paths.ts';
 import { affirms } from '../../../drawing/model/mentions.ts';
 import { holdsData, type Component, type DesignModel } from '../../../drawing/model/model.ts';
-import type { Operation, Traffic } from '../challenge.ts';
+import type { ChallengeOperation, OperationLoad } from '../challenge.ts';
 import { isSideCache } from './caches.ts';
 import { findTier } from './peers.ts';
 import { withReversedArrows, propose } from './proposal.ts';
@@ -18,16 +18,16 @@ const WORKFLOW_ENGINES = ['temporal', 'cadence', 'step functions', 'durable func
  * database is the target. Then `walked` has all four, whereas `stops` lacks the audit log, because the challenge states
  * no limit for it, so it can't decide the run.
  */
-export interface Route<Of extends Operation = Traffic> {
+export interface Route<Of extends ChallengeOperation = OperationLoad> {
   readonly traffic: Of;
   /** The ids of its boxes in order, as the candidate has named them or we propose them. A box can come again. */
   readonly visits: readonly string[];
   /** A stop for every box that the route visits. Each comes after its caller. */
-  readonly walked: readonly Stop[];
+  readonly walked: readonly RouteStop[];
   /** The stops that can decide a run: the target boxes, the way to them, and the caches beside it. */
-  readonly stops: readonly Stop[];
+  readonly stops: readonly RouteStop[];
   /** The calls that it makes, including those to a box that it has passed already. */
-  readonly hops: readonly Hop[];
+  readonly hops: readonly RouteHop[];
   /** A target box that the route doesn't reach. */
   readonly missed: Component | undefined;
   /** A target box that the route only reaches the way its writes do. */
@@ -35,15 +35,15 @@ export interface Route<Of extends Operation = Traffic> {
 }
 
 /** One call on a route. It lacks an arrow if the candidate has named a path that they haven't drawn. */
-export interface Hop extends Link {
+export interface RouteHop extends Link {
   readonly isDrawn: boolean;
 }
 
 /** A box on a route, with the way on which the request got there. The stops of a route form a tree of calls. */
-export interface Stop {
+export interface RouteStop {
   readonly box: Component;
   /** The stop that calls this one. The operation's first stop has none. */
-  readonly caller?: Stop;
+  readonly caller?: RouteStop;
   /** Whether the drawing lacks the arrow from its caller. */
   readonly isUndrawn?: boolean;
   /**
@@ -54,9 +54,9 @@ export interface Stop {
 }
 
 /** @param proposal by default, the way that the labels suggest */
-export function buildRoute<Of extends Operation>(
+export function buildRoute<Of extends ChallengeOperation>(
   traffic: Of,
-  all: readonly Operation[],
+  all: readonly ChallengeOperation[],
   targets: ReadonlyMap<string, Component>,
   model: DesignModel,
   { paths }: Approach,
@@ -67,7 +67,7 @@ export function buildRoute<Of extends Operation>(
   const visits = said.length > 0 ? said : (proposal ?? propose(traffic, all, targets, model));
   const walked = stopsAlong(visits, traffic, model);
   const needed = new Set(walked.filter(({ box }) => [...targets.values()].includes(box)).flatMap(chainTo));
-  const isLookup = ({ box, caller }: Stop): boolean => isSideCache(traffic, box) && needed.has(caller!);
+  const isLookup = ({ box, caller }: RouteStop): boolean => isSideCache(traffic, box) && needed.has(caller!);
   const missed = goals.find((goal) => !walked.some(({ box }) => findTier(goal, targets, model).includes(box)));
   const stops = missed ? walked : walked.filter((stop) => needed.has(stop) || isLookup(stop));
   const hops = hopsAlong(visits, walked, model);
@@ -76,7 +76,10 @@ export function buildRoute<Of extends Operation>(
 }
 
 /** A route as the candidate sees it. */
-export function pathOf({ traffic, visits, hops, missed, fed }: Route<Operation>, rate?: number): ChallengePath {
+export function pathOf(
+  { traffic, visits, hops, missed, fed }: Route<ChallengeOperation>,
+  rate?: number,
+): ChallengePath {
   const undrawn = hops.find(({ isDrawn }) => !isDrawn);
   return {
     operation: traffic.name,
@@ -94,12 +97,12 @@ export function nameRoutes(routes: readonly Route[]): string {
 }
 
 /** The id of the box that counts an operation's finished writes in a run. A queue accepts more than gets done. */
-export function counterId({ name }: Traffic): string {
+export function counterId({ name }: OperationLoad): string {
   return `counter ${name}`;
 }
 
 /** The stops from the start through this one. */
-export function chainTo(stop: Stop): readonly Stop[] {
+export function chainTo(stop: RouteStop): readonly RouteStop[] {
   return stop.caller ? [...chainTo(stop.caller), stop] : [stop];
 }
 
@@ -108,7 +111,7 @@ export function passes({ stops }: Route, box: Component): boolean {
 }
 
 /** How many messages a consumer works on at a time, if the drawing says so. */
-export function drawnConcurrency({ box: { role, drawnSettings }, buffer }: Stop): number | undefined {
+export function drawnConcurrency({ box: { role, drawnSettings }, buffer }: RouteStop): number | undefined {
   const { servers = 1, workers } = drawnSettings;
   return buffer && role === 'server' && workers !== undefined ? servers * workers : undefined;
 }
@@ -122,9 +125,9 @@ export function mayCopyLocally({ traffic: { hitRate, cachedBy } }: Route): boole
  * Each box is called by the latest one before it that has an arrow to it, or else by one that it fetches from. If none
  * has, the arrow is missing, and so is one behind a CDN or a gateway, where a path only ends if it returns from there.
  */
-function stopsAlong(visits: readonly string[], { does }: Operation, model: DesignModel): readonly Stop[] {
+function stopsAlong(visits: readonly string[], { does }: ChallengeOperation, model: DesignModel): readonly RouteStop[] {
   const fetches = linksIn(does === 'reads' ? withReversedArrows(model) : model);
-  const stops = new Map<string, Stop>();
+  const stops = new Map<string, RouteStop>();
   for (const [index, id] of visits.entries()) {
     if (stops.has(id)) continue;
     const box = model.components.get(id)!;
@@ -135,7 +138,7 @@ function stopsAlong(visits: readonly string[], { does }: Operation, model: Desig
       continue;
     }
     const possible = ['cdn', 'gateway'].includes(last.box.role) ? [last] : earlier;
-    const callerBy = (links: readonly Link[]): Stop | undefined =>
+    const callerBy = (links: readonly Link[]): RouteStop | undefined =>
       possible.findLast((stop) => links.some(({ from, to }) => from === stop.box.id && to === id));
     const drawn = callerBy(model.connections) ?? callerBy(fetches);
     // Stores don't call each other.
@@ -148,7 +151,11 @@ function stopsAlong(visits: readonly string[], { does }: Operation, model: Desig
 }
 
 /** Every box that was named has a hop, unless the request only returns there. */
-function hopsAlong(visits: readonly string[], walked: readonly Stop[], { connections }: DesignModel): readonly Hop[] {
+function hopsAlong(
+  visits: readonly string[],
+  walked: readonly RouteStop[],
+  { connections }: DesignModel,
+): readonly RouteHop[] {
   const stops = visits.map((id) => walked.find(({ box }) => box.id === id)!);
   return stops.flatMap((stop, index) => {
     const { box, caller, buffer, isUndrawn } = stop;
@@ -156,7 +163,8 @@ function hopsAlong(visits: readonly string[], walked: readonly Stop[], { connect
       return caller ? { from: caller.box.id, to: box.id, waits: buffer !== caller.box, isDrawn: !isUndrawn } : [];
     const earlier = stops.slice(0, index).filter((each) => each !== stop);
     const last = stops[index - 1]!;
-    const calls = (each: Stop): boolean => connections.some(({ from, to }) => from === each.box.id && to === box.id);
+    const calls = (each: RouteStop): boolean =>
+      connections.some(({ from, to }) => from === each.box.id && to === box.id);
     const isReturn = holdsData(box.role)
       ? last.caller === stop && !calls(last)
       : last.caller === stop || (chainTo(last).includes(stop) && !calls(last));

@@ -1,7 +1,7 @@
 import { affirms } from '../../../drawing/model/mentions.ts';
 import type { Component, Connection } from '../../../drawing/model/model.ts';
-import type { Need } from '../challenge.ts';
-import type { Layout } from '../layout/layout.ts';
+import type { BoxRequirement } from '../challenge.ts';
+import type { ChallengeLayout } from '../layout/layout.ts';
 import { isShownAs } from '../layout/needs.ts';
 import { chainTo } from '../layout/routes.ts';
 import { findUse, ON_CALLS, type Consequences, type Mechanism } from './mechanism.ts';
@@ -29,7 +29,7 @@ export const FALLBACK: Mechanism = {
 };
 
 /** A fallback to another box needs that box, and an arrow to it from the path. */
-function consequencesOf(layout: Layout, box: Component): Consequences {
+function consequencesOf(layout: ChallengeLayout, box: Component): Consequences {
   const [need, isStruck] = [needAt(layout, box), box === layout.struck];
   if (!need) return isStruck ? { standIn: findLabeledArrow(layout) } : {};
   const standIn = findArrowTo(layout, need);
@@ -41,13 +41,13 @@ function consequencesOf(layout: Layout, box: Component): Consequences {
 }
 
 /** What a box has to fall back to, such as "a second provider". Undefined if any answer will do, or none. */
-function needAt(layout: Layout, box: Component): Need | undefined {
+function needAt(layout: ChallengeLayout, box: Component): BoxRequirement | undefined {
   const allowed = layout.targetsAt(box)[0]?.allows.fallback;
   return typeof allowed === 'object' ? allowed : undefined;
 }
 
 /** The arrow from the paths to a box beside them that meets the need. */
-function findArrowTo({ model, boxes }: Layout, need: Need): Connection | undefined {
+function findArrowTo({ model, boxes }: ChallengeLayout, need: BoxRequirement): Connection | undefined {
   const onPath = new Set(boxes.map(({ id }) => id));
   return model.connections.find(
     ({ from, to }) => onPath.has(from) && !onPath.has(to) && isShownAs(model.components.get(to)!, need),
@@ -55,7 +55,7 @@ function findArrowTo({ model, boxes }: Layout, need: Need): Connection | undefin
 }
 
 /** The arrow that a caller of the struck box takes instead, if its label or that of its box says so. */
-function findLabeledArrow({ model, boxes, stops, struck }: Layout): Connection | undefined {
+function findLabeledArrow({ model, boxes, stops, struck }: ChallengeLayout): Connection | undefined {
   const callers = stops.filter(({ box }) => box === struck).flatMap(chainTo);
   return model.connections.find(
     ({ from, to, words }) =>

@@ -1,7 +1,7 @@
 import { SECOND } from '../../../../engine/sim/time.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { duration } from '../../../report/words.ts';
-import type { Layout } from '../layout/layout.ts';
+import type { ChallengeLayout } from '../layout/layout.ts';
 import { CODE_ROLES } from '../layout/roles.ts';
 import type { Route } from '../layout/routes.ts';
 import type { Mechanism } from './mechanism.ts';
@@ -28,10 +28,10 @@ export const JITTER: Mechanism = {
 };
 
 /** The routes on which a box is the first that runs code. */
-function sentBy({ routes }: Layout, box: Component): readonly Route[] {
+function sentBy({ routes }: ChallengeLayout, box: Component): readonly Route[] {
   return routes.filter(({ stops }) => stops.find((stop) => CODE_ROLES.includes(stop.box.role))?.box === box);
 }
 
-function sendsBurst(layout: Layout, box: Component): boolean {
+function sendsBurst(layout: ChallengeLayout, box: Component): boolean {
   return sentBy(layout, box).some(({ traffic }) => traffic.seconds !== undefined);
 }

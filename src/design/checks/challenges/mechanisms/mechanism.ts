@@ -3,7 +3,7 @@ import type { ChallengeQuestion, MechanismId } from '../../../../shared/contract
 import type { Micros } from '../../../../engine/sim/time.ts';
 import type { Component, Connection } from '../../../drawing/model/model.ts';
 import type { SettingName } from '../../../run/settings.ts';
-import type { Layout } from '../layout/layout.ts';
+import type { ChallengeLayout } from '../layout/layout.ts';
 
 /** A technique that a candidate can apply to a box or to the calls to it, such as a timeout or a bulkhead. */
 export interface Mechanism {
@@ -29,7 +29,7 @@ export interface Mechanism {
   readonly isInverse?: boolean;
   /** Whether only the whiteboard's run takes that setting, because a challenge has its `effect` instead. */
   readonly isOnlyDrawn?: boolean;
-  effect?(value: number, operation: OperationAtBox): Effect;
+  effect?(value: number, operation: OperationAtBox): MechanismEffect;
   /** What its number caps: the requests a second, the calls in flight, or the time of a call. */
   readonly limits?: 'rate' | 'concurrency' | 'time';
   /** Whether it lets urgent work overtake the work that may wait. */
@@ -43,18 +43,18 @@ export interface Mechanism {
   /** Whether every box has it in some amount. Then "none" is no answer, and stating it is no design decision. */
   readonly isAlwaysPresent?: boolean;
   /** What follows once the run has it at a box. */
-  consequencesOf?(layout: Layout, box: Component): Consequences;
+  consequencesOf?(layout: ChallengeLayout, box: Component): Consequences;
 
   // Where it applies, among the boxes of its `place`.
 
   /** Why it can't act at a box, so that it isn't offered there. */
-  misplacement?(layout: Layout, box: Component): Misplacement | false;
+  misplacement?(layout: ChallengeLayout, box: Component): Misplacement | false;
   /** The largest number that applies at a box, or 0 if the run leaves it out. By default, any number does. */
-  most?(layout: Layout, box: Component): number;
+  most?(layout: ChallengeLayout, box: Component): number;
   /** Why `most` is 0. By default, the challenge's author says why. */
-  excuse?(layout: Layout, box: Component): string | false;
+  excuse?(layout: ChallengeLayout, box: Component): string | false;
   /** Whether it can make a difference at a box, so that the board offers its setting. By default, it can. */
-  matters?(layout: Layout, box: Component): boolean;
+  matters?(layout: ChallengeLayout, box: Component): boolean;
 
   // How a drawing says it.
 
@@ -65,22 +65,22 @@ export interface Mechanism {
   /** Whether a box's setting means this mechanism. By default, it does. */
   isStatedAt?(box: Component): boolean;
   /** Whether the drawing shows it in another way than by a setting or by those labels. */
-  isImpliedAt?(layout: Layout, box: Component): boolean;
+  isImpliedAt?(layout: ChallengeLayout, box: Component): boolean;
   /** The number that a drawn one stands for. By default, it's the same. */
-  valueOfDrawn?(layout: Layout, drawn: Use): number;
+  valueOfDrawn?(layout: ChallengeLayout, drawn: MechanismUse): number;
   /** Whether what a drawing says of it is about this challenge. By default, it is. */
-  isMeant?(layout: Layout, drawn: Use): boolean;
+  isMeant?(layout: ChallengeLayout, drawn: MechanismUse): boolean;
   /** Whether people only draw it as the fix, so that they have to hear why it can't act where they drew it. */
   readonly isDrawnAsFix?: boolean;
 
   // What we ask the candidate.
 
   /** The questions that a run can't start without. */
-  questions?(layout: Layout, known: KnownUses): readonly MechanismQuestion[];
+  questions?(layout: ChallengeLayout, known: KnownUses): readonly MechanismQuestion[];
   /** The questions about boxes beside the paths. A run without their answers leaves those boxes out. */
-  optionalQuestions?(layout: Layout, known: KnownUses): readonly MechanismQuestion[];
+  optionalQuestions?(layout: ChallengeLayout, known: KnownUses): readonly MechanismQuestion[];
   /** The number that the candidate has already given for it, which we propose in every question about it. */
-  estimate?(layout: Layout): number | undefined;
+  estimate?(layout: ChallengeLayout): number | undefined;
   /** The mechanism whose missing number we don't ask for at a box that has this one. */
   readonly replaces?: MechanismId;
 
@@ -92,11 +92,11 @@ export interface Mechanism {
    */
   objectionTo?(value: number, calls: HealthyCalls): string | false;
   /** Whether a run that held credits it for protecting the boxes behind it. By default, it doesn't. */
-  isCredited?(layout: Layout, use: Use, endsSaturated: boolean): boolean;
+  isCredited?(layout: ChallengeLayout, use: MechanismUse, endsSaturated: boolean): boolean;
   /** Completes "It made no difference, because", if the run shows that it never acted. */
-  explainIdleness?(layout: Layout, use: Use, observed: Observation): string | false;
+  explainIdleness?(layout: ChallengeLayout, use: MechanismUse, observed: BoxInRun): string | false;
   /** Whether a drawn one is too common for that remark. By default, it is while the design holds. */
-  isRoutine?(hasHeld: boolean, usesAtBox: readonly Use[]): boolean;
+  isRoutine?(hasHeld: boolean, usesAtBox: readonly MechanismUse[]): boolean;
   /** The playback's label for a box whose failures have made the mechanism stop the calls. */
   readonly trippedLabel?: string;
 }
@@ -104,7 +104,7 @@ export interface Mechanism {
 export const ON_CALLS = { where: 'On calls to', place: 'call' } as const;
 
 /** One mechanism at one box, such as a timeout of 2 s on calls to Stripe. One that is on calls is at their callee. */
-export interface Use {
+export interface MechanismUse {
   readonly mechanism: MechanismId;
   readonly box: Component;
   /** Its number: 1 if the mechanism has none, and NaN if a label leaves it out. A timeout is in microseconds. */
@@ -118,7 +118,7 @@ export interface Use {
 }
 
 /** What a mechanism does to a challenge's capacities, or to one of its operations at the box. */
-export interface Effect {
+export interface MechanismEffect {
   readonly servers?: number;
   /** How many keys share the load of the hot one. */
   readonly keys?: number;
@@ -136,7 +136,7 @@ export interface Effect {
   readonly spread?: number;
 }
 
-/** The operation whose `Effect` is wanted. */
+/** The operation whose `MechanismEffect` is wanted. */
 export interface OperationAtBox {
   /** Requests a second at the box, of all operations. */
   readonly rate: number;
@@ -167,20 +167,20 @@ export type NearbyLabels = Readonly<Record<'box' | 'entering' | 'leaving' | 'cal
 /** What is settled when a mechanism gets to ask. */
 export interface KnownUses {
   /** What the run has so far. */
-  readonly uses: readonly Use[];
+  readonly uses: readonly MechanismUse[];
   /** What the drawing states for this challenge, before any cap or answer. */
-  readonly drawn: readonly Use[];
+  readonly drawn: readonly MechanismUse[];
   readonly questions: readonly ChallengeQuestion[];
 }
 
-/** Asks for a mechanism's number at a box, or for yes or no if it has none. The answer becomes a `Use`. */
+/** Asks for a mechanism's number at a box, or for yes or no if it has none. The answer becomes a `MechanismUse`. */
 export interface MechanismQuestion {
   readonly box: Component;
   readonly text: string;
   /** The number in the drawing, which the candidate only has to confirm. */
   readonly drawn?: number | undefined;
   /** How the use differs from one on all calls to that box. */
-  amend?(use: Use): Use;
+  amend?(use: MechanismUse): MechanismUse;
 }
 
 /** The calls that a mechanism applies to, while nothing is broken. */
@@ -194,7 +194,7 @@ export interface HealthyCalls {
 }
 
 /** What a finished run shows about a box. */
-export interface Observation {
+export interface BoxInRun {
   /** The calls in flight and the rejections, for each second. */
   readonly seconds: readonly { readonly open: number; readonly rejected: number }[];
   readonly hasTimedOut: boolean;
@@ -212,12 +212,16 @@ export function idOfUse(mechanism: MechanismId, box: string): string {
   return `${mechanism} ${box}`;
 }
 
-export function findUse(uses: readonly Use[], mechanism: MechanismId, box: Component): Use | undefined {
+export function findUse(
+  uses: readonly MechanismUse[],
+  mechanism: MechanismId,
+  box: Component,
+): MechanismUse | undefined {
   return uses.find((use) => use.mechanism === mechanism && use.box === box);
 }
 
 /** The uses at a box. With a caller, one that is on calls has the number of that caller's arrow, if any. */
-export function usesAt(uses: readonly Use[], box: Component, caller?: Component): readonly Use[] {
+export function usesAt(uses: readonly MechanismUse[], box: Component, caller?: Component): readonly MechanismUse[] {
   return uses.flatMap((use) => {
     if (use.box !== box) return [];
     if (!caller || !use.byCaller) return use;

@@ -1,5 +1,5 @@
 import type { Component } from '../../../drawing/model/model.ts';
-import type { Layout } from '../layout/layout.ts';
+import type { ChallengeLayout } from '../layout/layout.ts';
 import type { Mechanism } from './mechanism.ts';
 
 export const NON_BLOCKING: Mechanism = {
@@ -16,6 +16,6 @@ export const NON_BLOCKING: Mechanism = {
   explainIdleness: (layout, { box }) => !hasThreadPool(layout, box) && 'this test doesn’t limit its threads',
 };
 
-function hasThreadPool(layout: Layout, box: Component): boolean {
+function hasThreadPool(layout: ChallengeLayout, box: Component): boolean {
   return (layout.threadsAt(box) ?? box.drawnSettings.workers) !== undefined;
 }

@@ -1,6 +1,6 @@
 import type { Component } from '../../../drawing/model/model.ts';
 import { serviceNamed } from '../../../drawing/reading/services.ts';
-import type { Layout } from '../layout/layout.ts';
+import type { ChallengeLayout } from '../layout/layout.ts';
 import type { Mechanism, Misplacement } from './mechanism.ts';
 
 export const PRIORITY: Mechanism = {
@@ -21,7 +21,7 @@ export const PRIORITY: Mechanism = {
 };
 
 /** Priority only reorders work that is still waiting, in a line that both operations share. */
-function misplacement(layout: Layout, box: Component): Misplacement | false {
+function misplacement(layout: ChallengeLayout, box: Component): Misplacement | false {
   const { stops } = layout;
   const passing = stops.filter((stop) => stop.box === box);
   if (!layout.allowedAt(box).priority) return 'forbidden';
@@ -44,7 +44,7 @@ function misplacement(layout: Layout, box: Component): Misplacement | false {
 }
 
 /** Whether work waits at a box for its capacity or its threads. Beyond a quota, it's rejected instead. */
-function hasLine(layout: Layout, box: Component): boolean {
+function hasLine(layout: ChallengeLayout, box: Component): boolean {
   const { rate, keyRate, concurrency } = layout.capacityOf(box);
   return (rate ?? keyRate ?? concurrency ?? layout.threadsAt(box)) !== undefined;
 }

@@ -3,9 +3,16 @@ import { affirms } from '../../../drawing/model/mentions.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { about } from '../../../report/words.ts';
 import { isVaried } from '../challenge.ts';
-import type { Layout } from '../layout/layout.ts';
-import { chainTo, drawnConcurrency, passes, type Stop } from '../layout/routes.ts';
-import { findUse, idOfUse, type KnownUses, type Mechanism, type MechanismQuestion, type Use } from './mechanism.ts';
+import type { ChallengeLayout } from '../layout/layout.ts';
+import { chainTo, drawnConcurrency, passes, type RouteStop } from '../layout/routes.ts';
+import {
+  findUse,
+  idOfUse,
+  type KnownUses,
+  type Mechanism,
+  type MechanismQuestion,
+  type MechanismUse,
+} from './mechanism.ts';
 
 const WORDS = ['admit', 'admission', 'waiting room', 'paced', 'capped', 'rate limited', 'throttled'];
 const LIMITER_WORDS = [...WORDS, 'limiter', 'throttl*', 'shed*', 'virtual queue', 'waiting queue'];
@@ -47,23 +54,23 @@ export const RATE_LIMIT: Mechanism = {
 };
 
 /** A "Waiting room" that is named for holds has no limit on the payments that pass it. */
-function isForDeferrableWork({ routes }: Layout, box: Component): boolean {
+function isForDeferrableWork({ routes }: ChallengeLayout, box: Component): boolean {
   const passing = routes.filter((route) => passes(route, box));
   const named = passing.filter(({ traffic }) => affirms(box.words.slice(0, 1), traffic.words));
   return (named.length > 0 ? named : passing).some(({ traffic }) => traffic.mayWait);
 }
 
-function isThrottled(uses: readonly Use[], { box }: Stop): boolean {
+function isThrottled(uses: readonly MechanismUse[], { box }: RouteStop): boolean {
   return (findUse(uses, 'rate-limit', box) ?? findUse(uses, 'bulkhead', box)) !== undefined;
 }
 
 /** A backlog that drains at full speed crowds out other work, so its pace decides the run. */
-function askForPace(layout: Layout, uses: readonly Use[]): readonly MechanismQuestion[] {
-  const isLimited = ({ box }: Stop): boolean => {
+function askForPace(layout: ChallengeLayout, uses: readonly MechanismUse[]): readonly MechanismQuestion[] {
+  const isLimited = ({ box }: RouteStop): boolean => {
     const { rate, keyRate, quota, concurrency } = layout.capacityOf(box);
     return (rate ?? keyRate ?? quota ?? concurrency) !== undefined;
   };
-  const isPaced = (stop: Stop): boolean => isThrottled(uses, stop) || drawnConcurrency(stop) !== undefined;
+  const isPaced = (stop: RouteStop): boolean => isThrottled(uses, stop) || drawnConcurrency(stop) !== undefined;
   return layout.routes.flatMap(({ traffic, stops }) => {
     const stop = traffic.mayWait ? stops.find((each) => each.buffer && isLimited(each)) : undefined;
     if (!stop?.buffer || stop.caller?.box === stop.buffer || chainTo(stop).some(isPaced)) return [];
@@ -72,7 +79,10 @@ function askForPace(layout: Layout, uses: readonly Use[]): readonly MechanismQue
 }
 
 /** Under a load, nothing fails by itself, so the candidate says when the fallback begins. */
-function askForOverflow({ routes, challenge }: Layout, uses: readonly Use[]): readonly MechanismQuestion[] {
+function askForOverflow(
+  { routes, challenge }: ChallengeLayout,
+  uses: readonly MechanismUse[],
+): readonly MechanismQuestion[] {
   const route = routes.find(({ traffic }) => traffic.mayWait);
   if (!route || challenge.incident) return [];
   const box = route.stops.find((stop) => findUse(uses, 'fallback', stop.box))?.box;
@@ -81,7 +91,7 @@ function askForOverflow({ routes, challenge }: Layout, uses: readonly Use[]): re
 }
 
 /** A waiting room or a rate limiter is often drawn beside the path, where a gateway asks it whom to let in. */
-function askAboutLimiter(layout: Layout, { uses, questions }: KnownUses): readonly MechanismQuestion[] {
+function askAboutLimiter(layout: ChallengeLayout, { uses, questions }: KnownUses): readonly MechanismQuestion[] {
   const { routes, challenge, model, boxes } = layout;
   const route = routes.find(({ traffic }) => traffic.mayWait);
   const isAsked = questions.some(({ id, answer }) => !answer && id.startsWith(idOfUse('rate-limit', '')));

@@ -11,7 +11,7 @@ import { BULKHEAD } from './bulkhead.ts';
 import { FALLBACK } from './fallback.ts';
 import { JITTER } from './jitter.ts';
 import { LOCAL_COPY } from './local-copy.ts';
-import type { Mechanism, Use } from './mechanism.ts';
+import type { Mechanism, MechanismUse } from './mechanism.ts';
 import { NON_BLOCKING } from './non-blocking.ts';
 import { PRIORITY } from './priority.ts';
 import { RATE_LIMIT } from './rate-limit.ts';
@@ -35,10 +35,11 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   'non-blocking': NON_BLOCKING,
 };
 
-export const isRateLimit = ({ mechanism }: Use): boolean => MECHANISMS[mechanism].limits === 'rate';
-export const isConcurrencyLimit = ({ mechanism }: Use): boolean => MECHANISMS[mechanism].limits === 'concurrency';
-export const isTimeLimit = ({ mechanism }: Use): boolean => MECHANISMS[mechanism].limits === 'time';
-export const reorders = ({ mechanism }: Use): boolean => MECHANISMS[mechanism].reorders === true;
+export const isRateLimit = ({ mechanism }: MechanismUse): boolean => MECHANISMS[mechanism].limits === 'rate';
+export const isConcurrencyLimit = ({ mechanism }: MechanismUse): boolean =>
+  MECHANISMS[mechanism].limits === 'concurrency';
+export const isTimeLimit = ({ mechanism }: MechanismUse): boolean => MECHANISMS[mechanism].limits === 'time';
+export const reorders = ({ mechanism }: MechanismUse): boolean => MECHANISMS[mechanism].reorders === true;
 
 /** The number that was typed for a mechanism. Undefined unless the mechanism can have it. */
 export function parseAmount(mechanism: MechanismId, typed: string): number | undefined {
@@ -54,12 +55,12 @@ export function unitOf(mechanism: MechanismId, box: Component): string | undefin
 }
 
 /** A mechanism as a noun phrase, such as "a timeout of 2 s". */
-export function tellMechanism({ mechanism, box, value }: Use): string {
+export function tellMechanism({ mechanism, box, value }: MechanismUse): string {
   return MECHANISMS[mechanism].phrase(value, box);
 }
 
 /** A mechanism with its place, such as "a timeout of 2 s on calls to Stripe". */
-export function tellUse(use: Use): string {
+export function tellUse(use: MechanismUse): string {
   const { where, preposition = where.toLowerCase() } = MECHANISMS[use.mechanism];
   return `${tellMechanism(use)} ${preposition} ${(use.decider ?? use.box).name}`;
 }

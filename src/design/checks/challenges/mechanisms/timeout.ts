@@ -1,5 +1,5 @@
 import { duration } from '../../../report/words.ts';
-import type { Layout } from '../layout/layout.ts';
+import type { ChallengeLayout } from '../layout/layout.ts';
 import {
   findUse,
   idOfUse,
@@ -8,7 +8,7 @@ import {
   type KnownUses,
   type Mechanism,
   type MechanismQuestion,
-  type Use,
+  type MechanismUse,
 } from './mechanism.ts';
 
 export const TIMEOUT: Mechanism = {
@@ -30,7 +30,10 @@ export const TIMEOUT: Mechanism = {
 };
 
 /** We assume no timeout, so the candidate has to state the one on calls to a box that is down or slow. */
-function askForTimeout({ struck, challenge, stops, input }: Layout, { uses }: KnownUses): readonly MechanismQuestion[] {
+function askForTimeout(
+  { struck, challenge, stops, input }: ChallengeLayout,
+  { uses }: KnownUses,
+): readonly MechanismQuestion[] {
   if (!struck || challenge.incident?.fault === 'failover') return [];
   // Behind a queue nobody waits for the call, but a fallback only starts at its timeout, and an answer stays.
   const matters = findUse(uses, 'fallback', struck) || idOfUse('timeout', struck.id) in input.approach.answers;
@@ -42,7 +45,7 @@ function askForTimeout({ struck, challenge, stops, input }: Layout, { uses }: Kn
   const text = `What is the timeout on calls from ${caller.box.name} to ${struck.name}? Type "none" for no timeout.`;
   const drawn = findUse(uses, 'timeout', struck)?.byCaller;
   // The arrows that state a timeout keep theirs.
-  const amend = (use: Use): Use => {
+  const amend = (use: MechanismUse): MechanismUse => {
     const answered = open.flatMap((stop) => (stop.caller ? [[stop.caller.box.id, use.value] as const] : []));
     return drawn ? { ...use, byCaller: new Map([...drawn, ...answered]) } : use;
   };

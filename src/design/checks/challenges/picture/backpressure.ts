@@ -4,35 +4,35 @@
  */
 import type { Component } from '../../../drawing/model/model.ts';
 import { demandAt } from '../calculation/demand.ts';
-import type { Gauge } from '../run/gauges.ts';
-import { chainTo, type Route, type Stop } from '../layout/routes.ts';
+import type { BoxGauge } from '../run/gauges.ts';
+import { chainTo, type Route, type RouteStop } from '../layout/routes.ts';
 import { faultAt } from '../run/timeline.ts';
-import type { Metrics, Run } from './metrics.ts';
+import type { Metrics, MeasuredRun } from './metrics.ts';
 import { servesUrgentFirst } from '../binding/uses.ts';
 
 /** Where an operation's requests wait for a box. */
 interface Line {
   readonly route: Route;
-  readonly stop: Stop;
+  readonly stop: RouteStop;
   readonly holder: Component;
   /** The operation's share of the work that waits. */
   readonly share: number;
 }
 
-export function applyBackpressure(metrics: Metrics, run: Run): Metrics {
+export function applyBackpressure(metrics: Metrics, run: MeasuredRun): Metrics {
   const lines = run.binding.boxes.flatMap((box) => findLinesFor(box, run));
   return lines.reduce((shown, line) => moveBacklog(shown, line, metrics.boxes.get(line.stop.box)!, run), metrics);
 }
 
 /** Finds the boxes that fill up with the work which the first cause's box can't take. */
-export function findBackedUp({ boxes }: Metrics, run: Run): readonly Component[] {
+export function findBackedUp({ boxes }: Metrics, run: MeasuredRun): readonly Component[] {
   const box = run.causes[0]?.box ?? run.binding.struck;
   const holders = new Set(box ? findLinesFor(box, run).map(({ holder }) => holder) : []);
   return [...holders].filter((holder) => boxes.get(holder)!.some(({ backlog }) => backlog > 0));
 }
 
 /** Whether requests wait in a box because its connections to another one are all taken. */
-export function waitsForPool(box: Component, { binding, causes }: Run): boolean {
+export function waitsForPool(box: Component, { binding, causes }: MeasuredRun): boolean {
   return causes.some(
     (cause) =>
       cause.exhaustsPool &&
@@ -40,7 +40,7 @@ export function waitsForPool(box: Component, { binding, causes }: Run): boolean 
   );
 }
 
-function findLinesFor(box: Component, { binding, causes }: Run): readonly Line[] {
+function findLinesFor(box: Component, { binding, causes }: MeasuredRun): readonly Line[] {
   if (binding.stops.some(({ buffer }) => buffer === box)) return [];
   const hasPriority = servesUrgentFirst(binding, box);
   const waiting = binding.routes.filter(({ traffic }) => !hasPriority || !binding.isUrgent(traffic));
@@ -54,7 +54,12 @@ function findLinesFor(box: Component, { binding, causes }: Run): readonly Line[]
 }
 
 /** @param measured the slow box's gauges before any of its backlog was moved */
-function moveBacklog(metrics: Metrics, line: Line, measured: readonly Gauge[], { binding, gauges }: Run): Metrics {
+function moveBacklog(
+  metrics: Metrics,
+  line: Line,
+  measured: readonly BoxGauge[],
+  { binding, gauges }: MeasuredRun,
+): Metrics {
   const { route, stop, holder, share } = line;
   const work = gauges.workOf(stop.box, route);
   // These values are in requests. The excess is negative while the backlog drains.
@@ -64,7 +69,10 @@ function moveBacklog(metrics: Metrics, line: Line, measured: readonly Gauge[], {
     excess: backlog > 0 ? (share * (offered - rate)) / work : 0,
   }));
   const boxes = new Map(metrics.boxes);
-  const update = (box: Component, change: (gauge: Gauge, second: (typeof held)[number]) => Partial<Gauge>): void => {
+  const update = (
+    box: Component,
+    change: (gauge: BoxGauge, second: (typeof held)[number]) => Partial<BoxGauge>,
+  ): void => {
     boxes.set(
       box,
       boxes.get(box)!.map((gauge, at) => ({ ...gauge, ...change(gauge, held[at]!) })),

@@ -6,11 +6,11 @@ import { listed } from '../../../../shared/util/text.ts';
 import { meanOf } from '../../../report/trial.ts';
 import { experienceOf } from '../../../run/measurements.ts';
 import type { Binding } from '../binding/binding.ts';
-import { limitOn, type Reading } from '../run/goals.ts';
+import { limitOn, type GoalStatus } from '../run/goals.ts';
 import { nameRoutes, type Route } from '../layout/routes.ts';
 import { ONSET, patienceOf, spanOf, steadyFrom } from '../run/timeline.ts';
 import { findLimitingBulkhead } from '../binding/uses.ts';
-import { NOTICEABLE, type Metrics, type Run } from './metrics.ts';
+import { NOTICEABLE, type Metrics, type MeasuredRun } from './metrics.ts';
 import { findFullPool } from './waves.ts';
 
 /** Shedding a smaller share of an operation doesn't qualify a success. */
@@ -19,7 +19,7 @@ const MIN_SHED = 0.02;
 const RECENT = 3;
 
 /** The errors of one second, of the operations that have goals. */
-export function tellErrors({ errors }: Metrics, run: Run, at: number): string {
+export function tellErrors({ errors }: Metrics, run: MeasuredRun, at: number): string {
   const failing = [...errors].flatMap(([route, shares]) =>
     shares[at]! < NOTICEABLE || Object.keys(route.traffic.goals).length === 0
       ? []
@@ -33,7 +33,7 @@ export function tellErrors({ errors }: Metrics, run: Run, at: number): string {
 }
 
 /** The requests that a design gives up, such as `90% of “pay” requests`. Empty if those are few. */
-export function tellShed({ errors }: Metrics, { binding, trial }: Run): string {
+export function tellShed({ errors }: Metrics, { binding, trial }: MeasuredRun): string {
   const parts = [...errors].flatMap(([route, shares]) => {
     const share = shedUntil(trial.now, route, shares, binding);
     return share < MIN_SHED ? [] : `${percent(share)} of “${route.traffic.name}” requests`;
@@ -43,9 +43,9 @@ export function tellShed({ errors }: Metrics, { binding, trial }: Run): string {
 
 /** An average throughput can meet its goal while most requests are shed, or after the last one has succeeded. */
 export function qualifyReadings(
-  readings: readonly Reading[],
+  readings: readonly GoalStatus[],
   { errors }: Metrics,
-  { binding }: Run,
+  { binding }: MeasuredRun,
   at: number,
 ): GoalReading[] {
   const isBroken = readings.some(({ isMet }) => isMet === false);
@@ -73,7 +73,7 @@ function shedUntil(until: number, { traffic }: Route, shares: readonly number[],
   return counted.length === 0 ? 0 : meanOf(counted);
 }
 
-function tellFate(run: Run, route: Route, share: number, at: number): string {
+function tellFate(run: MeasuredRun, route: Route, share: number, at: number): string {
   const { binding } = run;
   const excess = 1 - limitOn(binding, route) / binding.numbers.of(route.traffic.rate);
   const isBulkhead = route.stops.some(({ box }) => findLimitingBulkhead(binding, box, route.traffic));

@@ -8,15 +8,15 @@ import type { Binding } from '../binding/binding.ts';
 import { isHeldByKey } from '../verdict/causes.ts';
 import { demandAt } from '../calculation/demand.ts';
 import { failoverKindOf } from '../layout/failover.ts';
-import type { Gauge } from '../run/gauges.ts';
+import type { BoxGauge } from '../run/gauges.ts';
 import { reorders } from '../mechanisms/registry.ts';
 import { spikeOf } from '../calculation/spike.ts';
 import { faultAt, ONSET } from '../run/timeline.ts';
 import { waitsForPool } from './backpressure.ts';
-import { NOTICEABLE, type Metrics, type Run } from './metrics.ts';
+import { NOTICEABLE, type Metrics, type MeasuredRun } from './metrics.ts';
 
 /** Draws a box's interior for each second, or nothing if the box has no such parts. */
-type Painter = (box: Component, seconds: readonly Gauge[], run: Run) => readonly Interior[] | undefined;
+type Painter = (box: Component, seconds: readonly BoxGauge[], run: MeasuredRun) => readonly Interior[] | undefined;
 
 /** The cells of a line or a pool, each of which stands for an equal share of it. */
 const SLOTS = 12;
@@ -26,7 +26,7 @@ const TREND = 5;
 const ZONES = ['A', 'B', 'C'];
 
 /** A box has the same kind of interior throughout a run, so that it keeps its size. */
-export function drawInteriors(box: Component, { boxes }: Metrics, run: Run): readonly Interior[] | undefined {
+export function drawInteriors(box: Component, { boxes }: Metrics, run: MeasuredRun): readonly Interior[] | undefined {
   for (const draw of [drawReplicas, drawNodes, drawPool, drawThreads, drawRetries, drawLine]) {
     const interiors = draw(box, boxes.get(box)!, run);
     if (interiors) return interiors;
@@ -144,7 +144,7 @@ const drawLine: Painter = (box, seconds, { binding }) => {
   });
 };
 
-function tellTrend(seconds: readonly Gauge[], at: number): string {
+function tellTrend(seconds: readonly BoxGauge[], at: number): string {
   const [earlier, now] = [seconds[at - TREND]?.backlog ?? 0, seconds[at]!.backlog];
   if (Math.abs(now - earlier) <= NOTICEABLE * now) return 'backlog is steady';
   return now > earlier ? 'backlog grows' : 'backlog shrinks';

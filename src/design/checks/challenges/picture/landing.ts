@@ -6,13 +6,13 @@ import { compact } from '../../../report/live/words.ts';
 import { about } from '../../../report/words.ts';
 import type { Binding } from '../binding/binding.ts';
 import { isSaturated } from '../verdict/causes.ts';
-import type { Gauge } from '../run/gauges.ts';
+import type { BoxGauge } from '../run/gauges.ts';
 
 type Picture = Pick<Snapshot, 'boxes' | 'flows'>;
 type BoxLoad = Picture['boxes'][number];
 
 /** One second of a run, with each sender's utilization and blame moved to the box that bears its work. */
-export function landWork(picture: Picture, binding: Binding, gaugeOf: (box: Component) => Gauge): Picture {
+export function landWork(picture: Picture, binding: Binding, gaugeOf: (box: Component) => BoxGauge): Picture {
   const senders = binding.boxes.filter((box) => binding.bearerOf(box) !== box);
   return senders.reduce((before, sender) => moveWork(before, sender, gaugeOf, binding), picture);
 }
@@ -20,7 +20,7 @@ export function landWork(picture: Picture, binding: Binding, gaugeOf: (box: Comp
 function moveWork(
   { boxes, flows }: Picture,
   sender: Component,
-  gaugeOf: (box: Component) => Gauge,
+  gaugeOf: (box: Component) => BoxGauge,
   binding: Binding,
 ): Picture {
   const [bearer, gauge] = [binding.bearerOf(sender), gaugeOf(sender)];

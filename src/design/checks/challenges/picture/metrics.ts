@@ -4,26 +4,26 @@ import type { Component } from '../../../drawing/model/model.ts';
 import type { Trial } from '../../../report/trial.ts';
 import type { Binding } from '../binding/binding.ts';
 import { demandAt } from '../calculation/demand.ts';
-import type { Gauge, Gauges } from '../run/gauges.ts';
-import type { Cause, Reading } from '../run/goals.ts';
+import type { BoxGauge, Gauges } from '../run/gauges.ts';
+import type { Cause, GoalStatus } from '../run/goals.ts';
 import { isConcurrencyLimit } from '../mechanisms/registry.ts';
 import type { Route } from '../layout/routes.ts';
 import type { Testbed } from '../run/testbed.ts';
 
 /** A finished run, with all that the verdict and the playback read from it. */
-export interface Run {
+export interface MeasuredRun {
   readonly binding: Binding;
   readonly testbed: Testbed;
   readonly trial: Trial;
   readonly gauges: Gauges;
   readonly causes: readonly Cause[];
   /** Reads the goals up to a second. They are the same goals in the same order, whatever the second. */
-  readonly readingsUntil: (second: number) => readonly Reading[];
+  readonly readingsUntil: (second: number) => readonly GoalStatus[];
 }
 
 /** Each series has a value for every second. */
 export interface Metrics {
-  readonly boxes: ReadonlyMap<Component, readonly Gauge[]>;
+  readonly boxes: ReadonlyMap<Component, readonly BoxGauge[]>;
   readonly arrows: readonly { readonly from: string; readonly to: string; readonly rates: readonly number[] }[];
   /** The share of each operation's requests that fail. */
   readonly errors: ReadonlyMap<Route, readonly number[]>;
@@ -32,7 +32,7 @@ export interface Metrics {
 /** A smaller share of a box's or an operation's requests isn't worth a remark. */
 export const NOTICEABLE = 0.01;
 
-export function readMetrics(run: Run): Metrics {
+export function readMetrics(run: MeasuredRun): Metrics {
   const { binding, trial, gauges } = run;
   const boxes = trial.plan.parts.flatMap(({ box }) => binding.model.components.get(box.id) ?? []);
   return {
@@ -46,7 +46,7 @@ export function readMetrics(run: Run): Metrics {
  * A gauge works out a backlog from the stated mix of operations. A bulkhead changes that mix, so behind one, no more can
  * wait than the calls that are open, and the rest was rejected.
  */
-function readBox(box: Component, { binding, gauges }: Run): readonly Gauge[] {
+function readBox(box: Component, { binding, gauges }: MeasuredRun): readonly BoxGauge[] {
   const isGuarded = binding.usesAt(box).some(isConcurrencyLimit);
   if (!isGuarded || box === binding.struck || gauges.countsWork(box)) return gauges.of(box);
   const { load } = demandAt(binding, box);
@@ -65,7 +65,7 @@ export function membersOf(id: string, { tiers }: Binding): readonly string[] {
 }
 
 /** The calls on each drawn arrow, by second. The arrows of a tier share theirs evenly. */
-function measureArrows({ binding, testbed, trial, gauges }: Run): Metrics['arrows'] {
+function measureArrows({ binding, testbed, trial, gauges }: MeasuredRun): Metrics['arrows'] {
   const { parts } = trial.plan;
   const flows = parts.flatMap((part) =>
     [...part.callees.keys()].flatMap((node) => {

@@ -10,14 +10,14 @@ import { KINDS } from '../../../run/kinds.ts';
 import type { Binding } from '../binding/binding.ts';
 import { isHeldByKey, isSaturated } from '../verdict/causes.ts';
 import { arrivalsOf } from '../calculation/demand.ts';
-import type { Gauge } from '../run/gauges.ts';
-import type { Reading } from '../run/goals.ts';
+import type { BoxGauge } from '../run/gauges.ts';
+import type { GoalStatus } from '../run/goals.ts';
 import { landWork } from './landing.ts';
 import { MECHANISMS } from '../mechanisms/registry.ts';
 import { findBackedUp } from './backpressure.ts';
 import { qualifyReadings, tellErrors, tellShed } from './errors.ts';
 import { countNodes, drawInteriors } from './interiors.ts';
-import { membersOf, NOTICEABLE, type Metrics, type Run } from './metrics.ts';
+import { membersOf, NOTICEABLE, type Metrics, type MeasuredRun } from './metrics.ts';
 import { countServers } from '../layout/roles.ts';
 import { passes } from '../layout/routes.ts';
 import { faultAt, ONSET, windowOf } from '../run/timeline.ts';
@@ -26,7 +26,7 @@ import { listFigures } from '../verdict/figures.ts';
 /** More remarks wouldn't fit below a box. The box's details list them all. */
 const MAX_REMARKS = 2;
 
-export function buildPlayback(run: Run, metrics: Metrics, fact: string): Playback {
+export function buildPlayback(run: MeasuredRun, metrics: Metrics, fact: string): Playback {
   const { binding, trial } = run;
   const { challenge, struck, targets, routes } = binding;
   const { arrows, errors } = metrics;
@@ -101,7 +101,7 @@ export function tellIncident({ challenge: { incident }, struck, incidentTime, re
  */
 function standInAt(
   at: number,
-  { binding, gauges }: Run,
+  { binding, gauges }: MeasuredRun,
   shown: readonly Component[],
 ): Pick<Snapshot, 'boxes' | 'flows'> {
   const { standIn, struck } = binding;
@@ -119,7 +119,7 @@ function standInAt(
 }
 
 /** What the goals that are missed so far say about a box. */
-function labelsOf(box: Component, { routes }: Binding, readings: readonly Reading[], failing: readonly number[]) {
+function labelsOf(box: Component, { routes }: Binding, readings: readonly GoalStatus[], failing: readonly number[]) {
   const misses = readings.filter(({ isMet }) => isMet === false);
   const getsErrors = routes.some(
     ({ traffic, stops }, index) =>
@@ -135,7 +135,7 @@ function labelsOf(box: Component, { routes }: Binding, readings: readonly Readin
 function describeLoads(
   box: Component,
   at: number,
-  run: Run,
+  run: MeasuredRun,
   metrics: Metrics,
   labels: readonly string[],
 ): Snapshot['boxes'] {
@@ -166,12 +166,12 @@ function describeLoads(
 }
 
 /** What each of so many boxes does, if they share a gauge evenly. */
-function shareOf({ utilization, busy, ...counts }: Gauge, boxes: number): Gauge {
+function shareOf({ utilization, busy, ...counts }: BoxGauge, boxes: number): BoxGauge {
   const shares = Object.entries(counts).map(([name, count]) => [name, count / boxes]);
   return { ...(Object.fromEntries(shares) as typeof counts), utilization, busy };
 }
 
-function describeMeters(box: Component, gauge: Gauge, { binding, gauges }: Run) {
+function describeMeters(box: Component, gauge: BoxGauge, { binding, gauges }: MeasuredRun) {
   const { rate, utilization, backlog, open, busy } = gauge;
   const isWork = gauges.countsWork(box);
   const isStalled = rate === 0 && !utilization && (backlog > 0 || open >= 1);
@@ -187,7 +187,12 @@ function describeMeters(box: Component, gauge: Gauge, { binding, gauges }: Run) 
   return { text: isWork ? text.replace('/s', ' ops/s') : text, details, utilization };
 }
 
-function describeSymptoms(box: Component, gauge: Gauge, at: number, { binding, gauges }: Run): readonly string[] {
+function describeSymptoms(
+  box: Component,
+  gauge: BoxGauge,
+  at: number,
+  { binding, gauges }: MeasuredRun,
+): readonly string[] {
   const { rate, offered, backlog, rejected, retries } = gauge;
   const least = rate * NOTICEABLE;
   const isConsumer = binding.stops.some((stop) => stop.box === box && stop.buffer && stop.buffer === stop.caller?.box);
@@ -206,9 +211,9 @@ function describeSymptoms(box: Component, gauge: Gauge, at: number, { binding, g
 /** What becomes of the calls to the box that has the fault. */
 function callsTo(
   box: Component,
-  { rate, timeouts, open }: Gauge,
+  { rate, timeouts, open }: BoxGauge,
   at: number,
-  { binding, gauges }: Run,
+  { binding, gauges }: MeasuredRun,
 ): readonly string[] {
   const seconds = gauges.of(box);
   const [tripped] = binding.usesAt(box).flatMap(({ mechanism }) => MECHANISMS[mechanism].trippedLabel ?? []);

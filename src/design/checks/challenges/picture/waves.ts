@@ -5,10 +5,10 @@
 import type { Component } from '../../../drawing/model/model.ts';
 import { meanOf } from '../../../report/trial.ts';
 import { demandAt } from '../calculation/demand.ts';
-import type { Gauge } from '../run/gauges.ts';
+import type { BoxGauge } from '../run/gauges.ts';
 import { counterId, type Route } from '../layout/routes.ts';
 import { hasSteadyState, ONSET, steadyFrom } from '../run/timeline.ts';
-import type { Metrics, Run } from './metrics.ts';
+import type { Metrics, MeasuredRun } from './metrics.ts';
 
 interface FullPool {
   readonly route: Route;
@@ -23,7 +23,7 @@ interface FullPool {
 }
 
 /** Finds the pool of threads or the bulkhead that limits the calls to a slow box, while none of them times out. */
-export function findFullPool({ binding, trial, gauges }: Run): FullPool | undefined {
+export function findFullPool({ binding, trial, gauges }: MeasuredRun): FullPool | undefined {
   const { struck, routes, incidentTime } = binding;
   if (!struck || !hasSteadyState(binding) || gauges.of(struck).some(({ timeouts }) => timeouts > 0)) return undefined;
   const [route, ...others] = routes.filter(({ stops }) => stops.some(({ box }) => box === struck));
@@ -36,7 +36,7 @@ export function findFullPool({ binding, trial, gauges }: Run): FullPool | undefi
   return { route, caller: caller.box, size, demand, throughput, rejects };
 }
 
-export function averageWaves(metrics: Metrics, run: Run): Metrics {
+export function averageWaves(metrics: Metrics, run: MeasuredRun): Metrics {
   const pool = findFullPool(run);
   if (!pool) return metrics;
   const { binding, gauges } = run;
@@ -53,7 +53,7 @@ export function averageWaves(metrics: Metrics, run: Run): Metrics {
   const rejected = meanOf(calling.slice(steady).map((gauge) => gauge.rejected));
   // A caller with a short line rejects all operations alike, in the same waves.
   const hasShortLine = !rejects && rejected > 0 && calling.every(({ backlog }) => backlog < offered);
-  const showCaller = (gauge: Gauge, at: number): Gauge => {
+  const showCaller = (gauge: BoxGauge, at: number): BoxGauge => {
     // Requests share one line for the threads, so all of them advance as slowly as these calls.
     const rate = (offered * rateAt(at)) / demand;
     if (hasShortLine) return { ...gauge, rate, rejected: at < steady ? gauge.rejected : rejected };

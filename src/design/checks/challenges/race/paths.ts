@@ -3,7 +3,7 @@ import { greatest } from '../../../../shared/util/greatest.ts';
 import { affirms, type Clauses } from '../../../drawing/model/mentions.ts';
 import { holdsData, isOrigin, type Component, type DesignModel } from '../../../drawing/model/model.ts';
 import { PathFinder } from '../../paths/paths.ts';
-import type { Operation } from '../challenge.ts';
+import type { ChallengeOperation } from '../challenge.ts';
 import { findPeers } from '../layout/peers.ts';
 import type { RaceOperation } from './race.ts';
 
@@ -32,7 +32,7 @@ interface Setting {
   readonly model: DesignModel;
   readonly tables: Component;
   /** All operations of the walk-through. */
-  readonly all: readonly Operation[];
+  readonly all: readonly ChallengeOperation[];
   /** The boxes on the paths of the race's other operations. */
   readonly related: readonly string[];
 }
@@ -129,7 +129,7 @@ function scorePath(path: readonly string[], operation: RaceOperation, { model, t
 /**
  * Scores a label: 1 if a label has the operation's most telling word, a little less for a later one, and 0 without any.
  */
-function rankOf(label: Clauses, { words }: Operation): number {
+function rankOf(label: Clauses, { words }: ChallengeOperation): number {
   const index = words.findIndex((word) => affirms(label, [word]));
   return index < 0 ? 0 : 1 - index / (4 * words.length);
 }

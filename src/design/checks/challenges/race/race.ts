@@ -2,7 +2,7 @@
 import type { FlowTask } from '../../../../shared/contract/flow/flow.ts';
 import { linesOf } from '../../../flow/language/compile.ts';
 import { nameInHeading, parseSections } from '../../../flow/language/sections.ts';
-import type { Operation, RaceBoxes } from '../challenge.ts';
+import type { ChallengeOperation, RaceBoxes } from '../challenge.ts';
 
 /** The id of the question about the box that keeps a race's tables. */
 export const TABLES = 'tables';
@@ -15,7 +15,7 @@ const READ_ONLY = /^(?!.*\b(?:insert|update|delete)\b)/i;
 /** A race with what its question asks. */
 export type Race = RaceBoxes & { readonly task: Pick<FlowTask, 'given' | 'calls'> };
 
-export interface RaceOperation extends Operation {
+export interface RaceOperation extends ChallengeOperation {
   /** The operation's name in the race's statements. */
   readonly heading: string;
   readonly isJob: boolean;

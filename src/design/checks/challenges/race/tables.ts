@@ -6,7 +6,7 @@ import type { Component, Connection, DesignModel } from '../../../drawing/model/
 import { readDesign } from '../../../drawing/reading/read-design.ts';
 import { Boxes } from '../../../flow/boxes.ts';
 import { can } from '../../../flow/capabilities.ts';
-import type { Target } from '../challenge.ts';
+import type { TargetBox } from '../challenge.ts';
 import { findPeers, replicates } from '../layout/peers.ts';
 import { parseRaceOperations, TABLES, parseRaceTables, type Race } from './race.ts';
 import { roleIn } from '../layout/roles.ts';
@@ -29,7 +29,7 @@ export function namedForTables(race: Race, model: DesignModel, answers: Approach
 }
 
 /** @param taken the boxes that other questions have given another job */
-export function askForTables(race: Race, model: DesignModel, taken: readonly Component[]): Target {
+export function askForTables(race: Race, model: DesignModel, taken: readonly Component[]): TargetBox {
   const names = parseRaceTables(race).map((name) => `“${name}”`);
   const proposed = likeliestStore(race, model, taken)?.id;
   return {

@@ -17,7 +17,7 @@ import { ONSET, turnsOf } from './timeline.ts';
  * What one box did in one second. A box with a stated limit counts in the unit of that limit, such as feed writes, so
  * that it can be compared with the limit. Any other box counts requests.
  */
-export interface Gauge {
+export interface BoxGauge {
   /** The box's throughput. */
   readonly rate: number;
   /** The load that the box receives. */
@@ -53,7 +53,7 @@ export class Gauges {
   private readonly spike: PlacedSpike | undefined;
   /** The measurements, by node and second. A box has none while it is down. */
   private readonly seconds: readonly (readonly (Second | undefined)[])[];
-  private readonly known = new Map<Component, readonly Gauge[]>();
+  private readonly known = new Map<Component, readonly BoxGauge[]>();
 
   constructor(binding: Binding, testbed: Testbed, trial: Trial) {
     [this.binding, this.testbed, this.trial, this.cuts] = [binding, testbed, trial, turnsOf(binding)];
@@ -64,7 +64,7 @@ export class Gauges {
   }
 
   /** Returns a box's gauge for each second. */
-  of(box: Component): readonly Gauge[] {
+  of(box: Component): readonly BoxGauge[] {
     if (!this.known.has(box)) this.known.set(box, this.read(box));
     return this.known.get(box)!;
   }
@@ -134,7 +134,7 @@ export class Gauges {
     );
   }
 
-  private read(box: Component): readonly Gauge[] {
+  private read(box: Component): readonly BoxGauge[] {
     const { binding, trial, spike } = this;
     const part = trial.plan.parts[this.testbed.nodeOf(box.id)]!;
     const [limit, capacity] = [this.limitOf(box), throughputOf(binding, box)];

@@ -10,17 +10,17 @@ import { about, duration, requestRate } from '../../../report/words.ts';
 import { growthOf } from '../../../report/backlog.ts';
 import { judge, type ServiceLevel } from '../../../run/goals.ts';
 import type { Binding } from '../binding/binding.ts';
-import type { GoalKind, Traffic } from '../challenge.ts';
+import type { GoalKind, OperationLoad } from '../challenge.ts';
 import { arrivalsOf } from '../calculation/demand.ts';
 import { describeGoal, tellDeadline, tellSuccess } from '../verdict/goal-words.ts';
 import { findLoss } from './loss.ts';
-import type { Numbers } from '../layout/numbers.ts';
+import type { ChallengeNumbers } from '../layout/numbers.ts';
 import { counterId, type Route } from '../layout/routes.ts';
 import { levelOf } from './sampling.ts';
 import { spanOf, steadyFrom } from './timeline.ts';
 
 /** How one goal stands at one second of the run, such as "12% errors" for "checkout". */
-export interface Reading extends GoalReading {
+export interface GoalStatus extends GoalReading {
   readonly kind: ServiceLevel['kind'] | 'throughput' | 'utilization' | 'capacity' | 'fresh' | 'kept' | 'guard';
   /** The boxes that the playback marks if it's missed. */
   readonly blame?: { readonly boxes: readonly Component[]; readonly label: string };
@@ -33,10 +33,10 @@ export interface Reading extends GoalReading {
 }
 
 /** One sentence of the result, such as that on all goals of "checkout", with the goals that it is about. */
-export interface Measurement {
+export interface GoalSummary {
   readonly isMet: boolean;
   readonly sentence: string;
-  readonly readings: readonly Reading[];
+  readonly readings: readonly GoalStatus[];
 }
 
 /** A reason for missed goals, such as "Orders DB could take only 500 writes a second, so work piled up." */
@@ -84,7 +84,7 @@ interface Judgment {
 const NAMES = { errors: 'error rate', latency: 'p99 latency', throughput: 'throughput', done: 'longest wait' };
 
 /** An operation's goals about many requests, as a drawing would state them. */
-function levelsOf({ name: request, goals }: Traffic, numbers: Numbers): readonly Level[] {
+function levelsOf({ name: request, goals }: OperationLoad, numbers: ChallengeNumbers): readonly Level[] {
   const { errors, p99, rate, done, slack = 0 } = goals;
   const total = goals.total && { of: numbers.of(goals.total.of), within: numbers.of(goals.total.within) };
   return [
@@ -97,7 +97,7 @@ function levelsOf({ name: request, goals }: Traffic, numbers: Numbers): readonly
 }
 
 /** The requests a second that an operation has to complete. */
-export function leastRateOf(traffic: Traffic, numbers: Numbers): number {
+export function leastRateOf(traffic: OperationLoad, numbers: ChallengeNumbers): number {
   return Math.max(0, ...levelsOf(traffic, numbers).map((goal) => (goal.kind === 'throughput' ? goal.atLeast : 0)));
 }
 
@@ -148,13 +148,13 @@ function kindOfGoal(goal: Level): GoalKind {
   return goal.kind === 'latency' ? 'p99' : goal.kind;
 }
 
-function toFigure({ kind }: Level, { name }: Traffic, { value, lost }: Judgment): Figure {
+function toFigure({ kind }: Level, { name }: OperationLoad, { value, lost }: Judgment): Figure {
   const tell = { errors: percent, latency: duration, throughput: requestRate, done: duration }[kind];
   return { name: `the ${NAMES[kind]} of “${name}”`, value: lost === undefined ? tell(value) : `${percent(lost)} lost` };
 }
 
 /** An operation's goals in words. Empty for one that only adds load. */
-export function tellGoals(traffic: Traffic, numbers: Numbers): readonly string[] {
+export function tellGoals(traffic: OperationLoad, numbers: ChallengeNumbers): readonly string[] {
   const levels = levelsOf(traffic, numbers).map((goal) => tellGoal(goal));
   const { fresh, kept } = traffic.goals;
   const goals = [
@@ -169,7 +169,7 @@ export function tellGoals(traffic: Traffic, numbers: Numbers): readonly string[]
  * Measures an operation's goals. Its sentence has the table's rows for those that it missed, or else for all.
  * @param until the second up to which the run is measured
  */
-export function measure(binding: Binding, route: Route, trial: Trial, until: number): Measurement[] {
+export function measure(binding: Binding, route: Route, trial: Trial, until: number): GoalSummary[] {
   const { traffic } = route;
   const [start, end] = spanOf(traffic, binding);
   const levels = levelsOf(traffic, binding.numbers).map((goal) => {
@@ -241,11 +241,11 @@ function judgeLevel(goal: Level, binding: Binding, route: Route, trial: Trial, s
   return { value: level >= least === isMet ? level : value, isMet };
 }
 
-function kindOf({ name }: Traffic, trial: Trial): number {
+function kindOf({ name }: OperationLoad, trial: Trial): number {
   return trial.plan.requests.findIndex((request) => request.name === name);
 }
 
-function keepsGrowing(traffic: Traffic, numbers: Numbers, trial: Trial): boolean {
+function keepsGrowing(traffic: OperationLoad, numbers: ChallengeNumbers, trial: Trial): boolean {
   // The backlog can wait at any box and among other operations, so its size comes from its age, by Little's law.
   const [interval, arrivals] = [trial.now / 4, numbers.of(traffic.rate)];
   const ages = [1, 2, 3].map((quarter) =>

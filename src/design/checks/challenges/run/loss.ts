@@ -5,7 +5,7 @@ import type { Span, Trial } from '../../../report/trial.ts';
 import { experienceOf } from '../../../run/measurements.ts';
 import type { Binding } from '../binding/binding.ts';
 import { isConcurrencyLimit } from '../mechanisms/registry.ts';
-import { counterId, type Route, type Stop } from '../layout/routes.ts';
+import { counterId, type Route, type RouteStop } from '../layout/routes.ts';
 import { drawnShedding } from '../binding/shedding.ts';
 
 export interface Loss {
@@ -34,10 +34,10 @@ export function findLoss(binding: Binding, route: Route, trial: Trial, span: Spa
 /** The first box with a limit that rejects the operation's sender. Behind a queue, a rejected message comes back. */
 function findRefuser(binding: Binding, { traffic, stops }: Route): Component | undefined {
   const rate = binding.numbers.of(traffic.rate);
-  const refuses = (stop: Stop): boolean =>
+  const refuses = (stop: RouteStop): boolean =>
     (binding.effectAt(stop.box, traffic).admits ?? Infinity) < rate ||
     binding.usesOn(stop, traffic).some(isConcurrencyLimit);
-  const isQueue = ({ box }: Stop): boolean => stops.some(({ buffer }) => buffer === box);
+  const isQueue = ({ box }: RouteStop): boolean => stops.some(({ buffer }) => buffer === box);
   return stops.find((stop) => !stop.buffer && !isQueue(stop) && refuses(stop))?.box;
 }
 

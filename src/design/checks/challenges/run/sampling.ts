@@ -10,7 +10,7 @@ const CHANCE = 3;
 const CHANGE = 4;
 
 /** How a series was sampled. If 12,000 simulated requests stand for 1.2 million, each has a weight of 100. */
-export interface Sample {
+export interface Sampling {
   /** How much one simulated request adds to a second's value. */
   readonly weight: number;
   /** The values that follow from the stated numbers. */
@@ -20,7 +20,7 @@ export interface Sample {
 }
 
 /** Replaces each stretch that varies only by chance with its level. */
-export function smoothSeries(series: readonly number[], sample: Sample): readonly number[] {
+export function smoothSeries(series: readonly number[], sample: Sampling): readonly number[] {
   const cut =
     sample.cuts?.find((second) => second > 0 && second < series.length) ?? findChangePoint(series, sample.weight);
   if (cut === undefined) return new Array<number>(series.length).fill(levelOf(meanOf(series), series.length, sample));
@@ -29,7 +29,7 @@ export function smoothSeries(series: readonly number[], sample: Sample): readonl
 }
 
 /** The expected value from which a mean over so many seconds differs only by chance, or else that mean. */
-export function levelOf(mean: number, seconds: number, { weight, expected = [] }: Sample): number {
+export function levelOf(mean: number, seconds: number, { weight, expected = [] }: Sampling): number {
   const nearest = greatest(expected, (value) => -Math.abs(value - mean)) ?? mean;
   const one = weight / seconds;
   return Math.abs(nearest - mean) <= CHANCE * Math.sqrt(Math.max(nearest, one) * one) ? nearest : mean;

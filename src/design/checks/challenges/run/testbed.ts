@@ -9,13 +9,13 @@ import { MILLISECOND, SECOND, type Micros } from '../../../../engine/sim/time.ts
 import type { Component } from '../../../drawing/model/model.ts';
 import type { Binding } from '../binding/binding.ts';
 import { isCacheFor } from '../layout/caches.ts';
-import type { Traffic } from '../challenge.ts';
+import type { OperationLoad } from '../challenge.ts';
 import { arrivalsOf, missRateBefore, workAt } from '../calculation/demand.ts';
 import { settingsFor } from '../binding/effects.ts';
 import { isConcurrencyLimit, isTimeLimit, MECHANISMS, reorders } from '../mechanisms/registry.ts';
 import { drawnRetries } from '../binding/retries.ts';
 import { roleIn } from '../layout/roles.ts';
-import { chainTo, counterId, drawnConcurrency, type Hop, type Route, type Stop } from '../layout/routes.ts';
+import { chainTo, counterId, drawnConcurrency, type RouteHop, type Route, type RouteStop } from '../layout/routes.ts';
 import { drawnShedding } from '../binding/shedding.ts';
 import { hasSteadyState, patienceOf } from './timeline.ts';
 import { servesUrgentFirst } from '../binding/uses.ts';
@@ -230,8 +230,9 @@ export class Testbed {
       hotKey: numbers.of(traffic.hot ?? 0),
       timeout: patienceOf(traffic, numbers) * SECOND,
     });
-    const others = this.tracksLoss || this.binding.challenge.isRough ? new Map<Hop, Call>() : this.addOtherCalls(route);
-    const callsTo = (stop: Stop): readonly Call[] => {
+    const others =
+      this.tracksLoss || this.binding.challenge.isRough ? new Map<RouteHop, Call>() : this.addOtherCalls(route);
+    const callsTo = (stop: RouteStop): readonly Call[] => {
       const ids = [stop.caller?.box.id ?? users, ...this.addBefore(stop, route), stop.box.id];
       const legs = this.legsTo(stop, traffic, ids.length - 1);
       return ids.slice(1).map((to, index) => {
@@ -260,14 +261,14 @@ export class Testbed {
   }
 
   /** The calls that can't decide the run, so that the playback shows the whole path. Nothing waits for them. */
-  private addOtherCalls(route: Route): ReadonlyMap<Hop, Call> {
+  private addOtherCalls(route: Route): ReadonlyMap<RouteHop, Call> {
     const { binding } = this;
     const { traffic, stops, walked, hops } = route;
     const nodes = new Map(stops.map(({ box }) => [box.id, box.id]));
     const others = hops.filter(
       ({ from, to }) => !stops.some(({ box, caller }) => box.id === to && caller?.box.id === from),
     );
-    const calls = others.map((hop): [Hop, Call] => {
+    const calls = others.map((hop): [RouteHop, Call] => {
       const stop = walked.find(({ box }) => box.id === hop.to)!;
       // A box that the run has anyway does only the work that the challenge states.
       const isNew = !nodes.has(hop.to) && !binding.boxes.includes(stop.box);
@@ -283,7 +284,7 @@ export class Testbed {
   }
 
   /** Adds what stands between a stop and its caller: the backlog of a polled table, limiters, and a wait. */
-  private addBefore(stop: Stop, route: Route): readonly string[] {
+  private addBefore(stop: RouteStop, route: Route): readonly string[] {
     const { box } = stop;
     const delay = (this.binding.effectAt(box, route.traffic).delay ?? 0) * SECOND;
     const settings = { time: delay, writeTime: delay, variation: 0 };
@@ -295,7 +296,7 @@ export class Testbed {
   }
 
   /** A bulkhead guards a whole arrow. To spare the urgent calls on that arrow, the other calls get their own. */
-  private addBulkhead({ box, caller, buffer }: Stop, { traffic }: Route): readonly string[] {
+  private addBulkhead({ box, caller, buffer }: RouteStop, { traffic }: Route): readonly string[] {
     const { binding } = this;
     const hasBulkhead = binding.usesAt(box, caller?.box).some(isConcurrencyLimit);
     const isShared = binding.routes
@@ -305,7 +306,7 @@ export class Testbed {
     return needsArrow ? [this.addHidden(`bulkhead ${box.id}`, box, 'service', {})] : [];
   }
 
-  private addLimiter({ box }: Stop, { traffic, stops }: Route): readonly string[] {
+  private addLimiter({ box }: RouteStop, { traffic, stops }: Route): readonly string[] {
     const { admits } = this.binding.effectAt(box, traffic);
     if (admits === undefined || stops.some(({ buffer }) => buffer === box)) return [];
     const settings = traffic.retries ? this.pacedAt(admits) : { rateLimit: Math.max(SETTINGS.rateLimit.least, admits) };
@@ -313,7 +314,7 @@ export class Testbed {
   }
 
   /** Behind a queue, a limit delays messages instead of rejecting them. */
-  private addPacers(stop: Stop, buffer: Component, { stops }: Route): readonly string[] {
+  private addPacers(stop: RouteStop, buffer: Component, { stops }: Route): readonly string[] {
     if (buffer !== stop.caller?.box) return [];
     const paceOf = (box: Component): number | undefined => this.binding.effectAt(box).pace;
     const behind = stops
@@ -339,7 +340,7 @@ export class Testbed {
   }
 
   /** The last leg has the call's settings. But retries start at the caller, so that each one passes a limiter again. */
-  private legsTo(stop: Stop, traffic: Traffic, count: number): readonly Leg[] {
+  private legsTo(stop: RouteStop, traffic: OperationLoad, count: number): readonly Leg[] {
     const call = this.callTo(stop, traffic);
     const legs = Array.from({ length: count }, () => PLAIN_LEG);
     if (count === 1 || stop.buffer || !call.settings.retries) return legs.with(-1, call);
@@ -348,7 +349,7 @@ export class Testbed {
       .with(-1, { ...call, settings: { ...call.settings, retries: 0, breaker: false } });
   }
 
-  private callTo(stop: Stop, traffic: Traffic): Leg {
+  private callTo(stop: RouteStop, traffic: OperationLoad): Leg {
     const [{ binding }, { box, caller, buffer }] = [this, stop];
     if (!caller) return PLAIN_LEG;
     const retrying = binding.challenge.callersRetry ? drawnRetries(caller.box, box, binding.model) : {};

@@ -3,21 +3,21 @@ import { SECOND } from '../../../../engine/sim/time.ts';
 import type { Span } from '../../../report/trial.ts';
 import { duration } from '../../../report/words.ts';
 import type { Binding } from '../binding/binding.ts';
-import type { Traffic } from '../challenge.ts';
+import type { OperationLoad } from '../challenge.ts';
 import { arrivalsOf } from '../calculation/demand.ts';
-import type { Numbers } from '../layout/numbers.ts';
+import type { ChallengeNumbers } from '../layout/numbers.ts';
 
 /** The second in which an incident or a spike begins. */
 export const ONSET = 5;
 const MIN_PATIENCE = 10;
 
 /** The seconds after which a request without an answer counts as failed. */
-export function patienceOf({ goals, patience }: Traffic, numbers: Numbers): number {
+export function patienceOf({ goals, patience }: OperationLoad, numbers: ChallengeNumbers): number {
   return patience !== undefined ? numbers.of(patience) : Math.max(MIN_PATIENCE, 2 * numbers.of(goals.p99 ?? 0));
 }
 
 /** The seconds in which requests count. A request counts when it ends, so an outage's span includes its users' wait. */
-export function spanOf(traffic: Traffic, { challenge: { incident, seconds }, numbers }: Binding): Span {
+export function spanOf(traffic: OperationLoad, { challenge: { incident, seconds }, numbers }: Binding): Span {
   if (!incident) return [0, seconds];
   const over = Math.ceil(ONSET + numbers.of(incident.seconds) + patienceOf(traffic, numbers)) + 1;
   if (incident.fault === 'failover' && !incident.meanwhile) return [over, seconds];

@@ -5,9 +5,9 @@ import { meanOf, type Trial } from '../../../report/trial.ts';
 import { about } from '../../../report/words.ts';
 import type { Binding } from '../binding/binding.ts';
 import { hasIdleServers, isHeldBack, throughputOf, utilizationOf } from '../calculation/calculated.ts';
-import type { Target } from '../challenge.ts';
+import type { TargetBox } from '../challenge.ts';
 import type { Gauges } from './gauges.ts';
-import { tellBeside, type Measurement } from './goals.ts';
+import { tellBeside, type GoalSummary } from './goals.ts';
 import { levelOf } from './sampling.ts';
 import { burstWindowOf, tellBurstWindow } from './timeline.ts';
 
@@ -15,13 +15,13 @@ import { burstWindowOf, tellBurstWindow } from './timeline.ts';
 const STARVED = 0.9;
 
 /** @param until the second up to which the run is measured */
-export function measureUtilization(binding: Binding, trial: Trial, gauges: Gauges, until: number): Measurement[] {
+export function measureUtilization(binding: Binding, trial: Trial, gauges: Gauges, until: number): GoalSummary[] {
   return binding.challenge.boxes.flatMap((target) =>
     target.utilization ? measureAt(target, binding, trial, gauges, until) : [],
   );
 }
 
-function measureAt(target: Target, binding: Binding, trial: Trial, gauges: Gauges, until: number): Measurement {
+function measureAt(target: TargetBox, binding: Binding, trial: Trial, gauges: Gauges, until: number): GoalSummary {
   const { targets, numbers } = binding;
   const box = targets.get(target.id)!;
   const [least, most] = [
@@ -37,7 +37,7 @@ function measureAt(target: Target, binding: Binding, trial: Trial, gauges: Gauge
   const subject = isIdle ? `You pay for ${about(binding.serversOf(box), 4)} servers of ${box.name}, and ` : '';
   const goal = isIdle ? ` (goal: at least ${percent(least)})` : isBusy ? ` (goal: below ${percent(most)})` : '';
   const blame = { boxes: [box], label: isIdle ? 'too many servers' : 'too little headroom' };
-  const told = (sentence: string, text: string, value: string, mark: boolean | null): Measurement => ({
+  const told = (sentence: string, text: string, value: string, mark: boolean | null): GoalSummary => ({
     isMet,
     sentence,
     readings: [{ kind: 'utilization', subject: box.name, text, isMet: mark, blame, cells: [{ id: target.id, value }] }],

@@ -10,7 +10,7 @@ import type { Value } from '../../../drawing/reading/values.ts';
 import { SETTINGS, type SettingName } from '../../../run/settings.ts';
 import type { Binding } from '../binding/binding.ts';
 import { managedFailoverOf } from '../layout/failover.ts';
-import { idOfUse, type Use } from '../mechanisms/mechanism.ts';
+import { idOfUse, type MechanismUse } from '../mechanisms/mechanism.ts';
 import { MECHANISMS } from '../mechanisms/registry.ts';
 import { canBeSynchronous, REPLICATION_QUESTION } from '../layout/questions.ts';
 import { drawnRetries, RETRY_SETTINGS } from '../binding/retries.ts';
@@ -30,11 +30,11 @@ interface Setting {
 /**
  * A setting that the whiteboard offers on a box or an arrow during a challenge, such as the timeout on API → Stripe.
  */
-export interface Control extends Setting {
+export interface TestedSetting extends Setting {
   readonly target: Target;
 }
 
-export interface Call {
+export interface TestedCall {
   readonly caller: Component;
   readonly callee: Component;
 }
@@ -43,7 +43,7 @@ export interface Call {
  * Lists the settings that reach the run. The settings of calls are only offered on arrows, since an arrow's value
  * overrides that of its caller.
  */
-export function listControls(binding: Binding): readonly Control[] {
+export function listControls(binding: Binding): readonly TestedSetting[] {
   const ofBoxes = binding.boxes.flatMap((box) =>
     settingsOfBox(binding, box).flatMap((setting) => placeOnBox(binding, box, setting)),
   );
@@ -57,7 +57,7 @@ export function listControls(binding: Binding): readonly Control[] {
 }
 
 /** The calls that can decide the run, each of them once. */
-export function callsOf({ stops }: Binding): readonly Call[] {
+export function callsOf({ stops }: Binding): readonly TestedCall[] {
   const calls = stops.flatMap(({ caller, box }) => (caller ? { caller: caller.box, callee: box } : []));
   return [...new Map(calls.map((call) => [`${call.caller.id} ${call.callee.id}`, call])).values()];
 }
@@ -68,7 +68,7 @@ export function readsDottedArrows({ challenge }: Binding): boolean {
 }
 
 /** The servers of a tier add up, so each of its boxes has a count of its own. */
-function placeOnBox({ tiers }: Binding, box: Component, setting: Setting): readonly Control[] {
+function placeOnBox({ tiers }: Binding, box: Component, setting: Setting): readonly TestedSetting[] {
   const tier = tiers.find(([first]) => first!.id === box.id);
   return tier && setting.name === 'servers'
     ? tier.map(({ id }) => ({ ...setting, target: id, value: undefined }))
@@ -87,7 +87,7 @@ function settingsOfBox(binding: Binding, box: Component): readonly Setting[] {
   ];
 }
 
-function settingsOfCall(binding: Binding, { caller, callee }: Call): readonly Setting[] {
+function settingsOfCall(binding: Binding, { caller, callee }: TestedCall): readonly Setting[] {
   const mechanisms = MECHANISM_IDS.filter((id) => MECHANISMS[id].place === 'call');
   const guards = mechanisms.flatMap((id) => settingOfMechanism(binding, id, callee, caller));
   if (!binding.challenge.callersRetry) return guards;
@@ -120,7 +120,7 @@ function settingOfMechanism(
 }
 
 /** The run multiplies a drawn count of servers by the drawn replicas, which have a field of their own. */
-function includesReplicas(binding: Binding, use: Use): boolean {
+function includesReplicas(binding: Binding, use: MechanismUse): boolean {
   return MECHANISMS[use.mechanism].setting === 'servers' && binding.isAsDrawn(use);
 }
 

@@ -6,7 +6,7 @@ import { SECOND } from '../../../../engine/sim/time.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { duration } from '../../../report/words.ts';
 import type { Binding } from '../binding/binding.ts';
-import type { Capacity, Target } from '../challenge.ts';
+import type { Capacity, TargetBox } from '../challenge.ts';
 import { cachesOn } from '../calculation/demand.ts';
 import { managedFailoverOf } from '../layout/failover.ts';
 import { isServerless } from '../layout/roles.ts';
@@ -66,7 +66,7 @@ function describeThreads(binding: Binding): Limit[] {
   }));
 }
 
-function describeCapacities(target: Target, binding: Binding): readonly Limit[] {
+function describeCapacities(target: TargetBox, binding: Binding): readonly Limit[] {
   const { numbers, targets } = binding;
   const box = targets.get(target.id);
   if (!binding.hasNumbersFor(target)) return [];
@@ -86,7 +86,11 @@ function describeCapacities(target: Target, binding: Binding): readonly Limit[] 
 }
 
 /** The capacities that a target can have, with the kinds of boxes that get each. */
-function kindsOf({ takes, inMemory, instead = [] }: Target): readonly { kinds: readonly string[]; takes: Capacity }[] {
+function kindsOf({
+  takes,
+  inMemory,
+  instead = [],
+}: TargetBox): readonly { kinds: readonly string[]; takes: Capacity }[] {
   return [
     { kinds: [], takes },
     ...(inMemory ? [{ kinds: ['cache'], takes: inMemory }] : []),

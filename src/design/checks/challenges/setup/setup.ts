@@ -12,7 +12,7 @@ import {
 import { listed } from '../../../../shared/util/text.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import { Binding } from '../binding/binding.ts';
-import { isVaried, type ChallengeInput, type Operation, type Target } from '../challenge.ts';
+import { isVaried, type ChallengeInput, type ChallengeOperation, type TargetBox } from '../challenge.ts';
 import { tellGoals } from '../run/goals.ts';
 import { describeLimits } from './limits.ts';
 import { isTimeLimit, MECHANISMS, parseAmount, unitOf } from '../mechanisms/registry.ts';
@@ -89,7 +89,7 @@ export function obstacleOfQuestions(questions: readonly ChallengeQuestion[]): st
   return open && `Still open: ${open.text}`;
 }
 
-export function obstacleOnPaths(routes: readonly Route<Operation>[]): string | undefined {
+export function obstacleOnPaths(routes: readonly Route<ChallengeOperation>[]): string | undefined {
   const obstacles = routes.flatMap(({ traffic: { name }, walked, missed, fed }) => {
     const undrawn = walked.find(({ isUndrawn }) => isUndrawn);
     if (undrawn)
@@ -130,7 +130,7 @@ function tellReadReplicas(binding: Binding): readonly string[] {
     );
 }
 
-function tellUtilization(target: Target, binding: Binding): readonly string[] {
+function tellUtilization(target: TargetBox, binding: Binding): readonly string[] {
   const bounds = tellBounds(target, binding);
   const window = tellBurstWindow(binding);
   const goal = `${window === '' ? 'steady-state' : 'average'} utilization ${bounds}${window}`;

@@ -9,7 +9,7 @@ import { holdsData, type Component } from '../../../drawing/model/model.ts';
 import type { Value } from '../../../drawing/reading/values.ts';
 import { CALL_SETTINGS, SETTINGS, type SettingName, type Settings } from '../../../run/settings.ts';
 import type { Binding } from '../binding/binding.ts';
-import { callsOf, listControls, readsDottedArrows, type Call, type Control } from './controls.ts';
+import { callsOf, listControls, readsDottedArrows, type TestedCall, type TestedSetting } from './controls.ts';
 import { tellGivenAt } from './limits.ts';
 import { MECHANISMS } from '../mechanisms/registry.ts';
 
@@ -17,7 +17,7 @@ import { MECHANISMS } from '../mechanisms/registry.ts';
  * Something that the drawing states and the run ignores, such as a hit rate. We name it, so that a pass doesn't seem to
  * cover it.
  */
-export interface Untested {
+export interface UntestedItem {
   /** What wasn't tested, as a noun phrase such as "the hit rate". Only the author's own words are in quotes. */
   readonly what: string;
   /** Its location in the drawing, such as "of Workers". */
@@ -45,7 +45,7 @@ const NOUNS: Partial<Record<SettingName, string>> = {
   pool: 'the connection pool',
 };
 
-export function findUntested(binding: Binding): readonly Untested[] {
+export function findUntested(binding: Binding): readonly UntestedItem[] {
   const controls = listControls(binding);
   // The challenge states the load, so what the drawing says about its users isn't part of the design.
   const boxes = binding.boxes.filter(({ role }) => role !== 'client');
@@ -65,7 +65,7 @@ export function findUntested(binding: Binding): readonly Untested[] {
 }
 
 /** Says in one sentence what wasn't tested, or nothing if the run has all that the drawing states. */
-export function tellUntested(untested: readonly Untested[]): readonly string[] {
+export function tellUntested(untested: readonly UntestedItem[]): readonly string[] {
   const places = [...groupBy(untested, ({ where }) => where)].map(
     ([where, all]) => `${listed([...new Set(all.map(({ what }) => what))])} ${where}`,
   );
@@ -78,7 +78,7 @@ export function hasEnoughServers(binding: Binding, box: Component): boolean {
   return (rate ?? concurrency ?? binding.threadsAt(box)) === undefined || binding.bearerOf(box) !== box;
 }
 
-function findAtBox(binding: Binding, box: Component, controls: readonly Control[]): readonly Untested[] {
+function findAtBox(binding: Binding, box: Component, controls: readonly TestedSetting[]): readonly UntestedItem[] {
   const { servers, concurrency, seconds, quota } = binding.capacityOf(box);
   const given = new Map(
     Object.entries({ servers, workers: concurrency, time: seconds && seconds * SECOND, rateLimit: quota }),
@@ -104,9 +104,9 @@ function findAtBox(binding: Binding, box: Component, controls: readonly Control[
 
 function findOnCall(
   binding: Binding,
-  { caller, callee: box }: Call,
-  controls: readonly Control[],
-): readonly Untested[] {
+  { caller, callee: box }: TestedCall,
+  controls: readonly TestedSetting[],
+): readonly UntestedItem[] {
   const target = { from: caller.id, to: box.id };
   const arrow = binding.model.design?.arrows.find(({ from, to }) => from === caller.id && to === box.id);
   // The challenge's paths and numbers say which requests make a call, and how large they are.
@@ -124,7 +124,11 @@ function findOnCall(
 }
 
 /** A value such as "no retries" is what the run has anyway, so it isn't left out. */
-function findUnread(stated: Partial<Settings>, target: Target, controls: readonly Control[]): [SettingName, Value][] {
+function findUnread(
+  stated: Partial<Settings>,
+  target: Target,
+  controls: readonly TestedSetting[],
+): [SettingName, Value][] {
   return (Object.entries(stated) as [SettingName, Value][]).filter(
     ([name, value]) =>
       (name === 'timeout' || value !== SETTINGS[name].neutral) && !findField(controls, { target, name }),

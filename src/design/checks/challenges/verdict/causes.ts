@@ -7,10 +7,10 @@ import { SATURATED, type Trial } from '../../../report/trial.ts';
 import { about, duration } from '../../../report/words.ts';
 import type { Binding } from '../binding/binding.ts';
 import { ceilingOf, heatOf, findOverloads, tellLimit, utilizationOf } from '../calculation/calculated.ts';
-import type { Gauge, Gauges } from '../run/gauges.ts';
+import type { BoxGauge, Gauges } from '../run/gauges.ts';
 import { isConcurrencyLimit, isTimeLimit, MECHANISMS } from '../mechanisms/registry.ts';
 import { findLimitingBulkhead } from '../binding/uses.ts';
-import { leastRateOf, type Cause, type Reading } from '../run/goals.ts';
+import { leastRateOf, type Cause, type GoalStatus } from '../run/goals.ts';
 import { findLoss } from '../run/loss.ts';
 import { findTightGuards } from '../calculation/normal-day.ts';
 import type { Route } from '../layout/routes.ts';
@@ -22,7 +22,7 @@ export function findCauses(
   binding: Binding,
   gauges: Gauges,
   trial: Trial,
-  readings: readonly Reading[],
+  readings: readonly GoalStatus[],
 ): readonly Cause[] {
   const losses = binding.routes.flatMap((route) => {
     const loss = findLoss(binding, route, trial, spanOf(route.traffic, binding));
@@ -39,8 +39,8 @@ export function findCauses(
   ];
 }
 
-function explainMisses(binding: Binding, gauges: Gauges, readings: readonly Reading[]): readonly Cause[] {
-  const missing = (...kinds: Reading['kind'][]): readonly Route[] =>
+function explainMisses(binding: Binding, gauges: Gauges, readings: readonly GoalStatus[]): readonly Cause[] {
+  const missing = (...kinds: GoalStatus['kind'][]): readonly Route[] =>
     binding.routes.filter(({ traffic }) =>
       readings.some(({ kind, subject, isMet }) => isMet === false && subject === traffic.name && kinds.includes(kind)),
     );
@@ -75,7 +75,7 @@ function explainMisses(binding: Binding, gauges: Gauges, readings: readonly Read
 export function findCulprit(
   binding: Binding,
   [cause]: readonly Cause[],
-  readings: readonly Reading[],
+  readings: readonly GoalStatus[],
 ): Component | undefined {
   if (cause) return binding.bearerOf(cause.box);
   const [blamed] = readings.flatMap(({ isMet, blame }) => (isMet === false && blame?.boxes) || []);
@@ -86,12 +86,12 @@ function endsSaturated(binding: Binding, gauges: Gauges, route: Route): boolean 
   return boxesOn(binding, [route]).some((box) => isSaturated(gauges.of(box).at(-1)!));
 }
 
-export function isSaturated({ busy }: Gauge): boolean {
+export function isSaturated({ busy }: BoxGauge): boolean {
   return busy >= SATURATED;
 }
 
 /** Whether a box is saturated by its hot key, and not as a whole. */
-export function isHeldByKey(binding: Binding, box: Component, gauge: Gauge): boolean {
+export function isHeldByKey(binding: Binding, box: Component, gauge: BoxGauge): boolean {
   const { rate, keyRate } = binding.capacityOf(box);
   return isSaturated(gauge) && keyRate !== undefined && (rate === undefined || gauge.utilization! < gauge.busy);
 }

@@ -7,11 +7,11 @@ import { about } from '../../../report/words.ts';
 import type { Binding } from '../binding/binding.ts';
 import { ceilingOf, heatOf, keyCeilingOf, tellLimit } from '../calculation/calculated.ts';
 import { demandAt, workAt } from '../calculation/demand.ts';
-import type { Gauge } from '../run/gauges.ts';
-import { limitOn, type Cause, type Reading } from '../run/goals.ts';
+import type { BoxGauge } from '../run/gauges.ts';
+import { limitOn, type Cause, type GoalStatus } from '../run/goals.ts';
 import { reorders } from '../mechanisms/registry.ts';
 import { findBackedUp } from '../picture/backpressure.ts';
-import type { Metrics, Run } from '../picture/metrics.ts';
+import type { Metrics, MeasuredRun } from '../picture/metrics.ts';
 import { findFullPool } from '../picture/waves.ts';
 import { nameRoutes, passes, type Route } from '../layout/routes.ts';
 import { drawnShedding } from '../binding/shedding.ts';
@@ -20,7 +20,7 @@ import { findTimeout, tellSeconds } from './waiting.ts';
 /** A smaller share of retries doesn't explain an overload. */
 const MIN_RETRIES = 0.1;
 
-export function explainFailure(run: Run, metrics: Metrics): readonly string[] {
+export function explainFailure(run: MeasuredRun, metrics: Metrics): readonly string[] {
   const { causes } = run;
   if (causes.length === 0) return explainIncident(run, metrics);
   const [first, ...others] = causes.map((cause) => tellCause(run, cause));
@@ -45,12 +45,12 @@ export function explainLostWrite({ replication, model }: Binding, kept: readonly
   return reason ? `${reason}, so a confirmed write was lost.` : 'A confirmed write was lost.';
 }
 
-function findMissing({ binding, trial, readingsUntil }: Run, ...kinds: Reading['kind'][]): readonly Route[] {
+function findMissing({ binding, trial, readingsUntil }: MeasuredRun, ...kinds: GoalStatus['kind'][]): readonly Route[] {
   const misses = readingsUntil(trial.now).filter(({ kind, isMet }) => isMet === false && kinds.includes(kind));
   return binding.routes.filter(({ traffic }) => misses.some(({ subject }) => subject === traffic.name));
 }
 
-function explainBacklog(run: Run, metrics: Metrics, box: Component): readonly string[] {
+function explainBacklog(run: MeasuredRun, metrics: Metrics, box: Component): readonly string[] {
   const { binding, gauges } = run;
   const hurt = findMissing(run, 'errors', 'latency', 'done', 'throughput').filter((route) => passes(route, box));
   const worst = greatest(gauges.of(box).toReversed(), ({ backlog }) => backlog)!;
@@ -83,13 +83,13 @@ function tellHotPart(binding: Binding, box: Component, backlog: number): string 
   return isKeyTightest && hot !== about(backlog) ? `, ${hot} of them for the hot key` : '';
 }
 
-function tellRetries({ offered, retries }: Gauge, normal: number): readonly string[] {
+function tellRetries({ offered, retries }: BoxGauge, normal: number): readonly string[] {
   if (retries < MIN_RETRIES * offered) return [];
   return [`Retries raised the load from ${about(normal)} to ${about(offered)} a second, which kept the queue full.`];
 }
 
 /** Says how much work waited for a box, at the place where the playback shows it. */
-function tellPiles(run: Run, metrics: Metrics, box: Component): readonly string[] {
+function tellPiles(run: MeasuredRun, metrics: Metrics, box: Component): readonly string[] {
   const holders = findBackedUp(metrics, run);
   const piles = (holders.length > 0 ? holders : [box]).flatMap((holder) => {
     const most = Math.max(...metrics.boxes.get(holder)!.map(({ backlog }) => backlog));
@@ -101,7 +101,7 @@ function tellPiles(run: Run, metrics: Metrics, box: Component): readonly string[
 }
 
 /** Where work that may wait has held up urgent requests, that says more than the limit of their box alone. */
-export function tellCause(run: Run, { box, sentence, hasBacklog }: Cause): string {
+export function tellCause(run: MeasuredRun, { box, sentence, hasBacklog }: Cause): string {
   const { binding } = run;
   const urgent = findMissing(run, 'errors', 'latency', 'done').filter(
     (route) => binding.isUrgent(route.traffic) && passes(route, box),
@@ -125,7 +125,7 @@ export function tellCause(run: Run, { box, sentence, hasBacklog }: Cause): strin
 }
 
 /** No box was saturated, so the goals were missed by the requests that need the box in trouble. */
-function explainIncident(run: Run, metrics: Metrics): readonly string[] {
+function explainIncident(run: MeasuredRun, metrics: Metrics): readonly string[] {
   const { binding } = run;
   const { struck, challenge, incidentTime, replication } = binding;
   if (!struck) return [];

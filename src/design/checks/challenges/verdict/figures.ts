@@ -3,10 +3,10 @@ import type { Figure } from '../../../../shared/contract/design/live.ts';
 import { percent } from '../../../../shared/util/numbers.ts';
 import { about } from '../../../report/words.ts';
 import { heatOf, isCalculable, utilizationOf } from '../calculation/calculated.ts';
-import type { Metrics, Run } from '../picture/metrics.ts';
+import type { Metrics, MeasuredRun } from '../picture/metrics.ts';
 
 /** Any lasting overload fails nearly all requests in the end, so the load and the backlog show progress best. */
-export function listFigures({ binding, trial, readingsUntil }: Run, { boxes }: Metrics): Figure[] {
+export function listFigures({ binding, trial, readingsUntil }: MeasuredRun, { boxes }: Metrics): Figure[] {
   const loads = binding.boxes.flatMap((box) => {
     const share = isCalculable(binding, box) ? Math.max(heatOf(binding, box), utilizationOf(binding, box)) : 0;
     return share >= 1 ? { name: `the load on ${binding.bearerOf(box).name}`, value: percent(share) } : [];

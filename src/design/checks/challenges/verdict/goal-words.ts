@@ -4,8 +4,8 @@ import type { Goal } from '../../../../shared/contract/design/verdict.ts';
 import { percent, precisePercent } from '../../../../shared/util/numbers.ts';
 import { about, duration } from '../../../report/words.ts';
 import type { Binding } from '../binding/binding.ts';
-import type { GoalKind, GoalWords, Traffic } from '../challenge.ts';
-import type { Numbers } from '../layout/numbers.ts';
+import type { GoalKind, GoalWords, OperationLoad } from '../challenge.ts';
+import type { ChallengeNumbers } from '../layout/numbers.ts';
 
 const DEADLINE_UNITS = Object.entries({ days: 86_400, hours: 3_600, minutes: 60 });
 
@@ -23,12 +23,16 @@ const DEFAULTS: Readonly<Record<GoalKind, (operation: string) => GoalWords>> = {
 };
 
 /** @param kind one of the goals that the operation has */
-export function describeGoal({ challenge, numbers }: Binding, traffic: Traffic, kind: GoalKind): Goal & GoalWords {
+export function describeGoal(
+  { challenge, numbers }: Binding,
+  traffic: OperationLoad,
+  kind: GoalKind,
+): Goal & GoalWords {
   const words = challenge.harms?.[traffic.name]?.[kind] ?? DEFAULTS[kind](`“${traffic.name}”`);
   return { id: `${traffic.name}/${kind}`, ...words, wanted: tellWanted(traffic, kind, numbers) };
 }
 
-function tellWanted({ goals }: Traffic, kind: GoalKind, numbers: Numbers): string {
+function tellWanted({ goals }: OperationLoad, kind: GoalKind, numbers: ChallengeNumbers): string {
   const isRough = Boolean(goals.slack);
   switch (kind) {
     case 'kept':

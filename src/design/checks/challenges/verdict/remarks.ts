@@ -3,15 +3,15 @@ import { capitalized } from '../../../../shared/util/text.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import type { Binding } from '../binding/binding.ts';
 import { isSaturated } from './causes.ts';
-import type { Gauge } from '../run/gauges.ts';
+import type { BoxGauge } from '../run/gauges.ts';
 import { demandAt, unlimitedRateAt } from '../calculation/demand.ts';
-import type { Observation, Use } from '../mechanisms/mechanism.ts';
+import type { BoxInRun, MechanismUse } from '../mechanisms/mechanism.ts';
 import { MECHANISMS, tellUse } from '../mechanisms/registry.ts';
 import { tellShed } from '../picture/errors.ts';
-import type { Metrics, Run } from '../picture/metrics.ts';
+import type { Metrics, MeasuredRun } from '../picture/metrics.ts';
 import { chainTo } from '../layout/routes.ts';
 
-export function listRemarks(run: Run, metrics: Metrics, hasHeld: boolean): readonly string[] {
+export function listRemarks(run: MeasuredRun, metrics: Metrics, hasHeld: boolean): readonly string[] {
   const { binding } = run;
   const shed = hasHeld ? tellShed(metrics, run) : '';
   const idle = binding.uses.flatMap((use) => {
@@ -24,13 +24,13 @@ export function listRemarks(run: Run, metrics: Metrics, hasHeld: boolean): reado
 }
 
 /** Most drawings have routine timeouts and limits, which aren't worth a remark while the design holds. */
-function isMeantAsFix(binding: Binding, { mechanism, box }: Use, hasHeld: boolean): boolean {
+function isMeantAsFix(binding: Binding, { mechanism, box }: MechanismUse, hasHeld: boolean): boolean {
   if (binding.input.approach.mechanisms.some((added) => added.mechanism === mechanism && added.box === box.id))
     return true;
   return !(MECHANISMS[mechanism].isRoutine?.(hasHeld, binding.usesAt(box)) ?? hasHeld);
 }
 
-function observe({ binding, testbed, trial, gauges }: Run, metrics: Metrics, box: Component): Observation {
+function observe({ binding, testbed, trial, gauges }: MeasuredRun, metrics: Metrics, box: Component): BoxInRun {
   // A guard sits on the last arrow to its box, or on the one to a limiter in front of it.
   const nodes = trial.plan.parts.filter((part) => testbed.hostOf(part.box.id) === box.id).map(({ node }) => node);
   const hasTimedOut = trial
@@ -47,7 +47,7 @@ function observe({ binding, testbed, trial, gauges }: Run, metrics: Metrics, box
 }
 
 /** A short line is too small for a gauge to show, but a box that has one is saturated or rejects work. */
-function isCalm(gauge: Gauge): boolean {
+function isCalm(gauge: BoxGauge): boolean {
   return gauge.backlog === 0 && gauge.rejected === 0 && !isSaturated(gauge);
 }
 

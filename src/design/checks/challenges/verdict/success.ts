@@ -8,10 +8,10 @@ import type { Binding } from '../binding/binding.ts';
 import { ceilingOf, heatOf, keyCeilingOf, tellLimit } from '../calculation/calculated.ts';
 import { isHeldByKey, isSaturated } from './causes.ts';
 import { demandAt, missRateBefore } from '../calculation/demand.ts';
-import type { Gauge } from '../run/gauges.ts';
-import type { Use } from '../mechanisms/mechanism.ts';
+import type { BoxGauge } from '../run/gauges.ts';
+import type { MechanismUse } from '../mechanisms/mechanism.ts';
 import { isConcurrencyLimit, isRateLimit, MECHANISMS, tellMechanism } from '../mechanisms/registry.ts';
-import type { Metrics, Run } from '../picture/metrics.ts';
+import type { Metrics, MeasuredRun } from '../picture/metrics.ts';
 import { drawnRetries } from '../binding/retries.ts';
 import { chainTo, nameRoutes, passes, type Route } from '../layout/routes.ts';
 import { drawnShedding } from '../binding/shedding.ts';
@@ -20,11 +20,11 @@ import { ONSET } from '../run/timeline.ts';
 import { servesUrgentFirst, tellUseIn } from '../binding/uses.ts';
 import { findTimeout, tellSeconds } from './waiting.ts';
 
-export function explainSuccess(run: Run, metrics: Metrics): readonly string[] {
+export function explainSuccess(run: MeasuredRun, metrics: Metrics): readonly string[] {
   return [...explainIncident(run, metrics), ...tellSpike(run.binding), ...explainLoad(run, metrics)];
 }
 
-function explainIncident(run: Run, metrics: Metrics): readonly string[] {
+function explainIncident(run: MeasuredRun, metrics: Metrics): readonly string[] {
   const { binding } = run;
   const { struck, routes, uses, standIn, model, challenge, incidentTime } = binding;
   if (!struck) return [];
@@ -55,7 +55,7 @@ function explainIncident(run: Run, metrics: Metrics): readonly string[] {
 }
 
 /** Says why the callers of the box in trouble didn't run out of threads. */
-function tellThreads({ binding, gauges }: Run, { boxes }: Metrics): readonly string[] {
+function tellThreads({ binding, gauges }: MeasuredRun, { boxes }: Metrics): readonly string[] {
   const struck = binding.struck!;
   const callers = binding.stops.filter(({ box, buffer }) => box === struck && !buffer).flatMap(chainTo);
   const caller = callers.findLast(({ box }) => binding.threadsAt(box) !== undefined)?.box;
@@ -86,7 +86,7 @@ function tellSpike(binding: Binding): readonly string[] {
 }
 
 /** Tells of the box that came nearest to breaking: a saturated one, one with a hot key, or else the busiest. */
-function explainLoad(run: Run, metrics: Metrics): readonly string[] {
+function explainLoad(run: MeasuredRun, metrics: Metrics): readonly string[] {
   const { binding, gauges } = run;
   const peaks = binding.boxes
     .filter((box) => box !== binding.struck && Math.min(ceilingOf(binding, box), keyCeilingOf(binding, box)) < Infinity)
@@ -113,7 +113,7 @@ function explainLoad(run: Run, metrics: Metrics): readonly string[] {
   return [`${opening} got at most ${about(got, 3)} ${unit}, below the limit of ${most}.`];
 }
 
-export function findPeak({ binding, gauges }: Run, box: Component): Gauge {
+export function findPeak({ binding, gauges }: MeasuredRun, box: Component): BoxGauge {
   const { challenge, uses } = binding;
   // A token bucket starts full, so the first seconds behind a rate limit aren't typical.
   const isSteady = challenge.traffic.every(({ seconds }) => seconds === undefined);
@@ -124,7 +124,7 @@ export function findPeak({ binding, gauges }: Run, box: Component): Gauge {
 }
 
 /** Says why a saturated box did no harm, as the end of a sentence. */
-function tellCourse({ binding, gauges }: Run, { boxes }: Metrics, box: Component): string {
+function tellCourse({ binding, gauges }: MeasuredRun, { boxes }: Metrics, box: Component): string {
   const end = gauges.of(box).findLastIndex(isSaturated) + 1;
   if (end < gauges.of(box).length) return `, but had caught up by ${end} s`;
   if (servesUrgentFirst(binding, box)) return ', but strict priority let the urgent requests go first';
@@ -144,10 +144,10 @@ function tellShortQueue(binding: Binding, box: Component): readonly string[] {
 }
 
 /** What stands between the load and a box: the mechanisms on its way, and its limits on retries and queues. */
-function listProtections(binding: Binding, box: Component, seconds: readonly Gauge[]): string {
+function listProtections(binding: Binding, box: Component, seconds: readonly BoxGauge[]): string {
   const { challenge, model, stops, uses } = binding;
   const way = stops.filter((stop) => stop.box === box).flatMap(chainTo);
-  const isCredited = (use: Use): boolean =>
+  const isCredited = (use: MechanismUse): boolean =>
     way.some((stop) => stop.box === use.box) &&
     MECHANISMS[use.mechanism].isCredited?.(binding, use, isSaturated(seconds.at(-1)!)) === true;
   const calls = challenge.callersRetry

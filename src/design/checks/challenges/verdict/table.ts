@@ -5,9 +5,9 @@ import { listed } from '../../../../shared/util/text.ts';
 import { SATURATED } from '../../../report/trial.ts';
 import type { Binding } from '../binding/binding.ts';
 import { findOverloads, heatOf, isCalculable, utilizationOf } from '../calculation/calculated.ts';
-import { GOAL_KINDS, type RunChallenge, type Target } from '../challenge.ts';
+import { GOAL_KINDS, type RunChallenge, type TargetBox } from '../challenge.ts';
 import { describeGoal } from './goal-words.ts';
-import type { Run } from '../picture/metrics.ts';
+import type { MeasuredRun } from '../picture/metrics.ts';
 import { findPeak } from './success.ts';
 
 const LOAD: Goal = { id: 'load', name: 'Load on the busiest box', wanted: 'up to 100%' };
@@ -23,7 +23,7 @@ export function listGoals(binding: Binding): Goal[] {
   return [...ofOperations, ...ofBoxes, ...(forbidsOverload(challenge) ? [LOAD] : [])];
 }
 
-export function measureGoals(run: Run, hasHeld: boolean): Measured[] {
+export function measureGoals(run: MeasuredRun, hasHeld: boolean): Measured[] {
   const { binding, trial, readingsUntil } = run;
   const read = readingsUntil(trial.now).flatMap(({ cells = [], isMet }) =>
     cells.map(({ id, value }) => ({ id, value, isMet })),
@@ -38,7 +38,7 @@ export function forbidsOverload({ traffic, boxes }: RunChallenge): boolean {
 }
 
 /** The bounds on a box's utilization, such as "at least 40% and below 95%". Empty if it has none. */
-export function tellBounds({ utilization: { atLeast, below } = {} }: Target, { numbers }: Binding): string {
+export function tellBounds({ utilization: { atLeast, below } = {} }: TargetBox, { numbers }: Binding): string {
   const bounds = [
     ...(atLeast === undefined ? [] : [`at least ${percent(numbers.of(atLeast))}`]),
     ...(below === undefined ? [] : [`below ${percent(numbers.of(below))}`]),
@@ -46,14 +46,14 @@ export function tellBounds({ utilization: { atLeast, below } = {} }: Target, { n
   return bounds.length === 0 ? '' : listed(bounds);
 }
 
-function describeUtilization(target: Target, binding: Binding): Goal | [] {
+function describeUtilization(target: TargetBox, binding: Binding): Goal | [] {
   const wanted = tellBounds(target, binding);
   const name = `Utilization of ${binding.targets.get(target.id)?.name ?? 'the servers'}`;
   return wanted === '' ? [] : { id: target.id, name, wanted };
 }
 
 /** Work that may wait can keep a box at its limit without breaking the challenge. */
-function measureLoad(run: Run, hasHeld: boolean): Measured {
+function measureLoad(run: MeasuredRun, hasHeld: boolean): Measured {
   const { binding, gauges } = run;
   // The stated numbers give a burst's average, and not its peak.
   const isSteady = !binding.challenge.spike && binding.routes.every(({ traffic }) => traffic.seconds === undefined);

@@ -6,7 +6,7 @@ import { duration } from '../../../report/words.ts';
 import type { Binding } from '../binding/binding.ts';
 import { isTimeLimit } from '../mechanisms/registry.ts';
 import { drawnRetries } from '../binding/retries.ts';
-import { chainTo, type Stop } from '../layout/routes.ts';
+import { chainTo, type RouteStop } from '../layout/routes.ts';
 import { patienceOf } from '../run/timeline.ts';
 
 export interface Timeout {
@@ -18,7 +18,7 @@ export interface Timeout {
 /** The shortest timeout on the way to a box. Undefined if nobody on these routes waits for that box. */
 export function findTimeout(binding: Binding, box: Component, routes = binding.routes): Timeout | undefined {
   const { challenge, model, numbers } = binding;
-  const ofCall = ({ caller, box: callee }: Stop): readonly Timeout[] => {
+  const ofCall = ({ caller, box: callee }: RouteStop): readonly Timeout[] => {
     if (!caller) return [];
     const added = binding.usesAt(callee, caller.box).find(isTimeLimit)?.value;
     const timeout = added ?? (challenge.callersRetry ? drawnRetries(caller.box, callee, model).timeout : undefined);

@@ -3,20 +3,20 @@ import type { Sizing } from '../../../../shared/contract/design/challenge.ts';
 import type { Failure, Place } from '../../../../shared/contract/design/verdict.ts';
 import type { Component } from '../../../drawing/model/model.ts';
 import type { Binding } from '../binding/binding.ts';
-import type { Measurement, Reading } from '../run/goals.ts';
-import type { Run } from '../picture/metrics.ts';
+import type { GoalSummary, GoalStatus } from '../run/goals.ts';
+import type { MeasuredRun } from '../picture/metrics.ts';
 import { tellCause } from './failure.ts';
 import { passes } from '../layout/routes.ts';
 
-const IN_TABLE: readonly Reading['kind'][] = ['errors', 'latency', 'done', 'throughput'];
+const IN_TABLE: readonly GoalStatus['kind'][] = ['errors', 'latency', 'done', 'throughput'];
 
 /**
  * Lost data is the worst. After it, the operations count in the order of their urgency, which is that of the misses.
  * @param reasons why the run broke, the most telling first
  */
 export function findWorstHarm(
-  run: Run,
-  misses: readonly Measurement[],
+  run: MeasuredRun,
+  misses: readonly GoalSummary[],
   reasons: readonly string[],
   culprit: Component | undefined,
 ): Failure {
@@ -59,7 +59,7 @@ export function findWaste(binding: Binding, sizing: Sizing | undefined): Failure
 }
 
 /** The sentences of measurements that say more than their rows in the table. */
-export function listOwnSentences(measurements: readonly Measurement[]): string[] {
+export function listOwnSentences(measurements: readonly GoalSummary[]): string[] {
   return measurements.filter(({ readings }) => !IN_TABLE.includes(readings[0]!.kind)).map(({ sentence }) => sentence);
 }
 
