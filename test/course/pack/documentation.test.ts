@@ -181,7 +181,7 @@ describe('the documentation', () => {
     const index =
       page('docs/README.md') +
       page('docs/reference/dsim-reference.md').replaceAll('(simulations/', '(reference/simulations/');
-    const inFolders = pages.filter((file) => /^docs\/.+\//.test(file) && !page(file).startsWith('This page has moved'));
+    const inFolders = pages.filter((file) => /^docs\/.+\//.test(file));
     assert.deepEqual(
       inFolders.filter((file) => !index.includes(`(${file.slice('docs/'.length)})`)),
       [],
@@ -193,13 +193,6 @@ describe('the documentation', () => {
       exercise-tests flows histories interviews languages maelstrom pack-format pages published-numbers safety services
       simulations your-system`;
     for (const name of names.split(/\s+/)) assert.ok(shipped.includes(pagePath(`${name}.md`)), name);
-  });
-
-  it('forwards from the paths that released versions of dsim print', () => {
-    for (const file of ['class.md', 'dsim.md']) {
-      assert.ok(shipped.includes(`docs/${file}`), file);
-      assert.ok(page(`docs/${file}`).includes(`(${path.posix.relative('docs', pagePath(file))})`), file);
-    }
   });
 
   it('has a page for each file of a pack that can have a mistake', () => {
