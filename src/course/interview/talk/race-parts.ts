@@ -88,8 +88,16 @@ export function narrowRace(
       ...(absent.length > 0 && { given: write({ ...sections, operations, invariants }) }),
       faults,
     },
-    part: [...(absent.length > 0 ? [listed(open)] : []), faults.join(', ')].join('; '),
+    part: describePart(absent.length > 0 ? open : [], faults),
   };
+}
+
+/** Such as: only "hold", with the fault "race". */
+function describePart(operations: readonly string[], faults: readonly FlowFault[]): string {
+  const quote = (names: readonly string[]): string => listed(names.map((name) => `"${name}"`));
+  const conditions =
+    faults.length === 0 ? 'without faults' : `with the ${faults.length === 1 ? 'fault' : 'faults'} ${quote(faults)}`;
+  return `only ${operations.length > 0 ? `${quote(operations)}, ` : ''}${conditions}`;
 }
 
 function refuseOthers(noun: string, wanted: readonly string[], known: readonly string[]): void {

@@ -15,7 +15,7 @@ export type RaceTest = RaceChallenge & { readonly task: FlowTask };
 
 export interface Test {
   readonly check: RunChallenge | RaceTest;
-  /** What a run of it covers, if that is only a part of one of the scenario's races, such as "hold; race". */
+  /** What a run of it covers, if that is only a part of one of the scenario's races. */
   readonly part?: string;
   /** The harm that the candidate was asked about, if the race has several promises. */
   readonly asked?: string | undefined;

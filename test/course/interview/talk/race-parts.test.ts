@@ -19,7 +19,7 @@ describe('the parts of a race', () => {
   it('are each separate operation, and all others together', () => {
     assert.deepEqual(listParts(tickets), [['hold'], ['pay']]);
     const { task, part } = narrowRace(tickets, ['pay'], ['race']);
-    assert.equal(part, 'pay; race');
+    assert.equal(part, 'only "pay", with the fault "race"');
     assert.deepEqual(task.given.match(/^\w+(?=.*:$)/gmu), ['pay', 'takeover']);
     assert.ok(listPromises(task).every((harm) => !harm.includes('Ana')));
   });
