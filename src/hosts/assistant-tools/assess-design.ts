@@ -31,7 +31,7 @@ export const assessDesign = defineTool({
   title: 'Assess a Design',
   description: `Gives the verdict on an architecture that is drawn as a Mermaid flowchart, and says what breaks first: the same report as a mock interview, the whiteboard and "dsim design". Use it whenever somebody asks whether a design is right, where its bottleneck is, or how far it scales.
 
-By itself, the drawing runs at its own load against its own goals, then at a rising load and with each box failing in turn. Each of its flows (the steps between "%% flow" and "%% end flow") is searched for races. Labels say what a box is, "x4" means four servers, nobody waits for a dotted arrow, and comments state the user's numbers. Numbers that aren't stated are assumed, and the report lists them.
+By itself, the drawing runs at its own load against its own goals, then at a rising load and with some of its boxes failing, one at a time. Each of its flows (the steps between "%% flow" and "%% end flow") is searched for races. Labels say what a box is, "x4" means four servers, nobody waits for a dotted arrow, and comments state the user's numbers. Numbers that aren't stated are assumed, and the report lists them.
 
 ${EXAMPLE_DESIGN}
 
