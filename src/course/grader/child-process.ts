@@ -5,7 +5,7 @@ import { dirname } from 'node:path';
 import { ProcessGroup } from '../../shared/os/process-group.ts';
 import { CallLog, type LoggedCall } from './call-log.ts';
 import { withoutJvmNotes } from './languages/jvm-notes.ts';
-import type { ChildMessage, Job } from './messages.ts';
+import type { ChildMessage, GraderJob } from './messages.ts';
 import { isAsleep, processorTime, watchTime } from './time-limit.ts';
 import type { DebugAddress } from './verdict.ts';
 
@@ -54,7 +54,7 @@ const SHORTEST_PAUSE = 0.5;
 const LOOKS = 9;
 
 /** Runs one of our scripts and exchanges messages with it. By default, these are the ones of grading. */
-export class LabChild<Order = Job, Message = ChildMessage> {
+export class LabChild<Order = GraderJob, Message = ChildMessage> {
   /** Settles when the process has ended. */
   readonly ended: Promise<Exit>;
   /**

@@ -2,7 +2,7 @@
 import { findErrorLine, type Exit } from './child-process.ts';
 import { lastWordsIn } from './last-words.ts';
 import { outOfMemory, timedOut, type Crash } from './limits.ts';
-import { OUT_OF_MEMORY, type Job } from './messages.ts';
+import { OUT_OF_MEMORY, type GraderJob } from './messages.ts';
 import type { GradeRequest, GradingOutcome } from './verdict.ts';
 
 /** Go's runtime reports a deadlock, but the other goroutines only wait for their turn. */
@@ -18,7 +18,7 @@ const BLOCKED_IN_LIBRARY =
 export function explainEnd(
   ended: GradingOutcome,
   { stderr, printed }: { readonly stderr: string; readonly printed: string },
-  job: Job,
+  job: GraderJob,
   memory: number,
 ): { readonly outcome: GradingOutcome; readonly output: string } {
   if (!job.program || ended.kind === 'completed' || ended.kind === 'cancelled') return { outcome: ended, output: '' };
@@ -29,7 +29,7 @@ export function explainEnd(
 }
 
 /** Adds the line in which the runtime has reported an error, if there is one that says it all. */
-function addReport(crash: Crash, stderr: string, { language }: Job, memory: number): GradingOutcome | undefined {
+function addReport(crash: Crash, stderr: string, { language }: GraderJob, memory: number): GradingOutcome | undefined {
   const error = findErrorLine(stderr);
   if (error !== undefined && /out of memory|OutOfMemoryError|MemoryError/.test(error))
     return outOfMemory(memory, crash);

@@ -9,7 +9,7 @@ import { LabChild } from './child-process.ts';
 import { explainEnd, interpretExit } from './crash-reason.ts';
 import { ProgramBuilder, type BuilderOptions } from './languages/program-builder.ts';
 import { ON_SLOW_MACHINE, outOfMemory, starved, timedOut } from './limits.ts';
-import type { ChildMessage, Job, Openings } from './messages.ts';
+import type { ChildMessage, GraderJob, Openings } from './messages.ts';
 import { watchMemory } from './memory-limit.ts';
 import { prepareJob } from './prepare.ts';
 import { splitIntoParts, ParallelRunner, type CaseGroup } from './parallel-runner.ts';
@@ -219,7 +219,7 @@ class ProcessGrader implements Grader {
   }
 
   private async runJob(
-    job: Job,
+    job: GraderJob,
     request: GradeRequest,
     { kind, used }: { readonly kind: ChildKind; readonly used: Spare[] },
     supervision: Supervision,
@@ -267,7 +267,7 @@ class ProcessGrader implements Grader {
   /** Sends a job to a child, and waits until it ends, exceeds a limit, crashes or is canceled. */
   private supervise(
     child: LabChild,
-    job: Job,
+    job: GraderJob,
     { limits, signal, debug, onSlowCall, onFailing, patience }: Supervision,
     builder: EventSink,
   ): Promise<GradingOutcome> {

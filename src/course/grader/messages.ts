@@ -19,7 +19,7 @@ export interface ProgramCommand {
   readonly env: Readonly<Record<string, string>>;
 }
 
-export interface Job {
+export interface GraderJob {
   /** The learner's files before compilation. */
   readonly sources: readonly SourceFile[];
   /** A sentence that names the files which the build has left out, if it had to. */

@@ -3,7 +3,7 @@ import { compile } from './compile.ts';
 import type { ProgramBuilder } from './languages/program-builder.ts';
 import { findMovedEntries } from './languages/projects/ranking.ts';
 import { starved } from './limits.ts';
-import { TESTS_ENTRY, type Job } from './messages.ts';
+import { TESTS_ENTRY, type GraderJob } from './messages.ts';
 import type { DebugOptions, GradeOptions, GradeRequest, GradingOutcome } from './verdict.ts';
 
 export interface PrepareOptions {
@@ -22,7 +22,7 @@ export interface PrepareOptions {
 export async function prepareJob(
   request: GradeRequest,
   { programBuilder, onSlowMachine, debug, onWithdrawn }: PrepareOptions,
-): Promise<{ readonly job: Job } | { readonly outcome: GradingOutcome }> {
+): Promise<{ readonly job: GraderJob } | { readonly outcome: GradingOutcome }> {
   const { language } = request;
   if (debug && language && !language.debug)
     return { outcome: { kind: 'ungraded', message: `Solutions in ${language.title} can't be debugged here.` } };
@@ -57,7 +57,7 @@ export async function prepareJob(
       outcome: { kind: 'ungraded', message: `The exercise can't be graded: ${file}:${line}: ${tests.message}` },
     };
   }
-  const job: Job = {
+  const job: GraderJob = {
     sources: code.kind === 'built' ? code.sources : request.sources,
     leftOut: code.kind === 'built' ? code.leftOut : undefined,
     language: language ?? null,

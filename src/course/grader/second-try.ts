@@ -1,11 +1,11 @@
 /** Decides whether a program's crash is the code's fault or the machine's, by running it once more. */
 import type { ProgramBuilder } from './languages/program-builder.ts';
 import type { Crash } from './limits.ts';
-import type { Job, ProgramCommand } from './messages.ts';
+import type { GraderJob, ProgramCommand } from './messages.ts';
 import type { EventSink } from './verdict-builder.ts';
 import type { GradeEvent, GradingOutcome } from './verdict.ts';
 
-export type RunJob = (job: Job, sink: EventSink) => Promise<GradingOutcome>;
+export type RunJob = (job: GraderJob, sink: EventSink) => Promise<GradingOutcome>;
 
 type Builder = Pick<ProgramBuilder, 'rebuild' | 'isIntact' | 'findRuntimeFault' | 'release'>;
 
@@ -18,7 +18,7 @@ const DAMAGED =
  * @param isGrade whether the job has one case, whose result costs points
  */
 export async function runWithSecondTry(
-  job: Job,
+  job: GraderJob,
   sink: EventSink,
   run: RunJob,
   builder: Builder,

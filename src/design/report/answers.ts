@@ -7,7 +7,7 @@ import type { Cost } from './capacity/cost.ts';
 import type { CountOverride } from './capacity/sizing.ts';
 
 /** What it takes to repeat a run of the design, and to open it at the moment in question. */
-export interface Replay {
+export interface DesignReplay {
   /** How many requests each simulated one stands for. */
   readonly scale: number;
   readonly seed: number;
@@ -43,7 +43,7 @@ export interface GoalResult {
   /** What was measured, such as `p99 is 84 ms.` */
   readonly seen: string;
   /** The run that shows the miss, if the goal is missed. */
-  readonly replay?: Replay;
+  readonly replay?: DesignReplay;
 }
 
 export interface Waits {
@@ -91,7 +91,7 @@ export interface ReportRow {
   readonly harm: Harm;
   /** The ids of the boxes that fail, or that give way. */
   readonly boxes: readonly string[];
-  readonly replay: Replay;
+  readonly replay: DesignReplay;
   /**
    * A sentence such as `An exact run confirms how it begins: …` Only a row from a scaled run can have it, or else a
    * `check`.
@@ -109,7 +109,7 @@ export function consequenceOf({ spread, effect }: Pick<ReportRow, 'spread' | 'ef
 }
 
 /** Two designs under the load and the goals of the first, and under the same failures. */
-export interface Comparison {
+export interface DesignComparison {
   readonly meetsGoals: readonly [boolean, boolean];
   /** The goals, the limit, the cost, and then the failures, worst first. */
   readonly rows: readonly DesignComparisonRow[];
@@ -126,7 +126,7 @@ export interface DesignComparisonRow {
 
 export interface ComparedCell {
   readonly text: string;
-  readonly replay?: Replay;
+  readonly replay?: DesignReplay;
 }
 
 /** A design under the conditions of a question. */
@@ -167,7 +167,7 @@ export interface Miss {
   readonly when?: FailureName;
   readonly cause?: string;
   readonly seen: string;
-  readonly replay: Replay;
+  readonly replay: DesignReplay;
 }
 
 export interface Progress {

@@ -9,7 +9,7 @@ import {
   sentenceOf,
   type ComparedCell,
   type DesignComparisonRow,
-  type Comparison,
+  type DesignComparison,
   type GoalResult,
   type Progress,
 } from './answers.ts';
@@ -35,7 +35,7 @@ export function compare(
   one: Design,
   other: Design,
   onProgress: (progress: Progress) => void = () => undefined,
-): Comparison {
+): DesignComparison {
   const load = ownLoad(one);
   if (load > mostLoad(other))
     throw new UserError(

@@ -13,13 +13,13 @@ import type { Schedule } from '../../engine/sim/schedule.ts';
 import { Simulator } from '../../engine/sim/simulator.ts';
 import { SECOND, type Micros } from '../../engine/sim/time.ts';
 import { applyAutoscaling } from './capacity/sizing.ts';
-import type { Replay } from './answers.ts';
+import type { DesignReplay } from './answers.ts';
 
 /** The seconds from the first number up to, but not including, the second one. */
 export type Span = readonly [since: number, until: number];
 
 export interface Breach extends Violation {
-  readonly replay: Replay;
+  readonly replay: DesignReplay;
 }
 
 export interface Takeover {
@@ -105,7 +105,7 @@ export class Trial {
     return this;
   }
 
-  replayAt(second: number): Replay {
+  replayAt(second: number): DesignReplay {
     return { scale: this.scale, seed: this.seed, schedule: this.schedule, at: Math.round(second * SECOND) };
   }
 

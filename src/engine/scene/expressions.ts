@@ -3,7 +3,7 @@ import { UserError } from '../../shared/util/user-error.ts';
 import type { Node } from '../sim/node.ts';
 import type { NodeId } from '../sim/process.ts';
 import { describeSet } from './describe.ts';
-import type { Comparison, NodeSet, Operator, Predicate, Term, SceneValue } from './scene.ts';
+import type { ComparisonOperator, NodeSet, Operator, Predicate, Term, SceneValue } from './scene.ts';
 import type { SceneState, NamedNodes } from './state.ts';
 
 /**
@@ -152,7 +152,7 @@ function only<Message>(set: NodeSet, state: SceneState<Message>, scope: NamedNod
 }
 
 /** Compares two values. A missing value matches no comparison. */
-export function compare(left: SceneValue | undefined, by: Comparison, right: SceneValue | undefined): boolean {
+export function compare(left: SceneValue | undefined, by: ComparisonOperator, right: SceneValue | undefined): boolean {
   if (left === undefined || right === undefined) return false;
   switch (by) {
     case '=':

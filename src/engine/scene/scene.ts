@@ -323,7 +323,7 @@ export type Condition =
   | { readonly kind: 'nodes'; readonly quantity: NodeQuantifier; readonly of: NodeSet; readonly are: Predicate }
   /** The condition must hold for each node, which it refers to by the name in `as`. */
   | { readonly kind: 'each'; readonly of: NodeSet; readonly as: string; readonly condition: Condition }
-  | { readonly kind: 'compare'; readonly left: Term; readonly by: Comparison; readonly right: Term }
+  | { readonly kind: 'compare'; readonly left: Term; readonly by: ComparisonOperator; readonly right: Term }
   /** An event with this name has just happened: one of the trace (`crash`), or a note by a process (`leader`). */
   | { readonly kind: 'event'; readonly name: string; readonly at: NodeSet | null; readonly where: readonly FieldTest[] }
   /** The clients' history so far satisfies a consistency model. The check may end undecided. */
@@ -349,7 +349,7 @@ export type NodeQuantifier =
 
 export type Operator = '+' | '-' | '*' | '/';
 
-export type Comparison = '=' | '!=' | '<' | '<=' | '>' | '>=';
+export type ComparisonOperator = '=' | '!=' | '<' | '<=' | '>' | '>=';
 
 /** A property of a node. */
 export type Predicate =
@@ -361,7 +361,7 @@ export type Predicate =
 
 export interface FieldTest {
   readonly field: string;
-  readonly by: Comparison;
+  readonly by: ComparisonOperator;
   readonly value: Term;
 }
 

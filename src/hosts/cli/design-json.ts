@@ -1,5 +1,5 @@
 /** What `dsim design --json` prints: the report as data, without the runs behind it. */
-import type { Breaks, Comparison, Overview, ReportRow } from '../../design/report/answers.ts';
+import type { Breaks, DesignComparison, Overview, ReportRow } from '../../design/report/answers.ts';
 import { findCaveats, headlineOf } from '../../design/report/caveats.ts';
 import { computeCapacity } from '../../design/report/capacity/capacity.ts';
 import type { CapacityReport } from '../../design/report/capacity/report.ts';
@@ -41,7 +41,7 @@ export function reportAsJson(found: Named, capacity: CapacityReport, overview: O
   });
 }
 
-export function comparisonAsJson(found: readonly Named[], { meetsGoals, rows, notes }: Comparison): string {
+export function comparisonAsJson(found: readonly Named[], { meetsGoals, rows, notes }: DesignComparison): string {
   return asJson({
     ...HEAD,
     designs: found.map((each, side) => ({ ...readingOf(each), meetsGoals: meetsGoals[side] })),

@@ -1,5 +1,5 @@
 /** What `dsim design` prints. */
-import { sentenceOf, type Breaks, type Comparison, type Overview } from '../../design/report/answers.ts';
+import { sentenceOf, type Breaks, type DesignComparison, type Overview } from '../../design/report/answers.ts';
 import type { Caveat } from '../../shared/contract/design/design.ts';
 import { headlineOf } from '../../design/report/caveats.ts';
 import type { Cost } from '../../design/report/capacity/cost.ts';
@@ -147,7 +147,7 @@ export function tellCost({ summary, parts, notes }: Cost): string {
   );
 }
 
-export function tellComparison(names: readonly [string, string], { rows, notes }: Comparison): string {
+export function tellComparison(names: readonly [string, string], { rows, notes }: DesignComparison): string {
   const sections = rows.map(({ subject, cells, better }) =>
     section(
       subject,

@@ -2,7 +2,7 @@
  * Hands threads on from one analysis of a design, flow or history to the next. A new thread has to load and compile its
  * code, which takes longer than most analyses, and the whiteboard asks for one after every edit.
  */
-import type { OnProgress, Reply, Task } from '../../simulation/workers/tasks.ts';
+import type { OnProgress, WorkerReply, WorkerTask } from '../../simulation/workers/tasks.ts';
 import {
   createPoolOfWorkers,
   PoolThread,
@@ -43,7 +43,7 @@ export class WarmThreads {
     const thread = spare?.thread ?? this.start();
     let [isReusable, isReturned] = [true, false];
     return {
-      do: async (task: Task, onProgress?: OnProgress): Promise<Reply | undefined> => {
+      do: async (task: WorkerTask, onProgress?: OnProgress): Promise<WorkerReply | undefined> => {
         const [wasReusable, begin] = [isReusable, performance.now()];
         isReusable = false;
         const reply = await thread.do(task, onProgress);

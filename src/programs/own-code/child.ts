@@ -9,12 +9,12 @@ import { UserError, serializeError, deserializeError } from '../../shared/util/u
 import { withDeadline } from '../../course/grader/child/deadline.ts';
 import { serveThread } from '../../course/grader/child/thread-exchange.ts';
 import { openProgram } from '../../course/grader/child/open-program.ts';
-import type { Program } from '../../course/grader/realm/runtime.ts';
+import type { RealmProgram } from '../../course/grader/realm/runtime.ts';
 import { LearnerError } from '../../course/grader/realm/learner-error.ts';
 import { Realm } from '../../course/grader/realm/realm.ts';
 import { TimeUp } from '../../course/grader/realm/time-up.ts';
 import { perform } from '../../simulation/workers/perform.ts';
-import type { Reply, Task } from '../../simulation/workers/tasks.ts';
+import type { WorkerReply, WorkerTask } from '../../simulation/workers/tasks.ts';
 import { registerSimulations } from '../../simulation/catalog/own-simulations.ts';
 import type { SimulationDefinition } from '../../simulation/catalog/kit/definition.ts';
 import { PROGRAM, provideProgram } from '../../simulation/catalog/user-systems/program/definition.ts';
@@ -87,13 +87,13 @@ function begin(given: ProgramOrder): ProgramAnswer {
 }
 
 /** The program's files with the names that the author gave them, for errors. */
-function filesOnDisk({ files }: Program, { entry, entryFile = entry }: PreparedProgram): Program['files'] {
+function filesOnDisk({ files }: RealmProgram, { entry, entryFile = entry }: PreparedProgram): RealmProgram['files'] {
   return new Map([...files].map(([script, file]) => [script, file === entry ? entryFile : file]));
 }
 
 /** @throws TimeUp if the program doesn't return */
-function performInTime(task: Task): Reply {
-  let reply: Reply | undefined;
+function performInTime(task: WorkerTask): WorkerReply {
+  let reply: WorkerReply | undefined;
   const attempt = (seconds: number): void => withDeadline(() => void (reply = perform(task, order.scenes)), seconds);
   try {
     attempt(USUAL_SECONDS);
@@ -107,7 +107,7 @@ function performInTime(task: Task): Reply {
 }
 
 /** @throws TimeUp if the program doesn't return, LearnerError for a promise whose rejection nothing handles */
-async function replyTo(task: Task): Promise<Reply> {
+async function replyTo(task: WorkerTask): Promise<WorkerReply> {
   instances.words.clear();
   rejected = [];
   const reply = performInTime(task);

@@ -1,17 +1,17 @@
 /** Messages between the process that runs programs and its owner. Each request gets one answer, in order. */
 import type { SerializedError } from '../../shared/util/user-error.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import type { Job } from '../../course/grader/messages.ts';
+import type { GraderJob } from '../../course/grader/messages.ts';
 import type { PatternName } from '../../course/pack/exercises/patterns.ts';
 import type { SavedPlay } from '../../simulation/playground/saved-play.ts';
 import type { PlayerScript } from '../../simulation/playground/variants.ts';
-import type { Reply, Task } from '../../simulation/workers/tasks.ts';
+import type { WorkerReply, WorkerTask } from '../../simulation/workers/tasks.ts';
 import type { OwnSimulation } from '../../simulation/catalog/user-systems/program/described.ts';
 import type { ProgramWords } from '../../simulation/catalog/user-systems/program/words.ts';
 import type { SavedSession } from '../../simulation/catalog/saved.ts';
 
 /** The code, compiled or built, with everything needed to run it. */
-export interface PreparedProgram extends Pick<Job, 'sources' | 'language' | 'program' | 'modules' | 'entry'> {
+export interface PreparedProgram extends Pick<GraderJob, 'sources' | 'language' | 'program' | 'modules' | 'entry'> {
   /** The author's description, if it's the simulation of a pack. */
   readonly simulation?: OwnSimulation;
   /** The name of the entry's file, if the compiler requires another one. */
@@ -34,7 +34,7 @@ export const NO_ANSWER = 91;
 
 export type ProgramRequest =
   | { readonly kind: 'begin'; readonly order: ProgramOrder }
-  | { readonly kind: 'task'; readonly task: Task }
+  | { readonly kind: 'task'; readonly task: WorkerTask }
   /** Opens the only session of the process: a saved one, or a new one with these values. */
   | {
       readonly kind: 'open';
@@ -63,7 +63,7 @@ export interface SessionState {
 
 export type ProgramAnswer =
   | { readonly kind: 'ready' }
-  | { readonly kind: 'done'; readonly reply: Reply }
+  | { readonly kind: 'done'; readonly reply: WorkerReply }
   | { readonly kind: 'returned'; readonly value: unknown; readonly state: SessionState }
   | { readonly kind: 'failed'; readonly error: SerializedError }
   /** A job of the session has progressed. This message may come at any time. */

@@ -5,7 +5,7 @@ import { SILENT } from '../../course/grader/job/output.ts';
 import { memberPattern, ownerPattern } from '../../course/grader/languages/declarations.ts';
 import { nameIn, type Language } from '../../course/grader/languages/language.ts';
 import { Realm } from '../../course/grader/realm/realm.ts';
-import type { Program } from '../../course/grader/realm/runtime.ts';
+import type { RealmProgram } from '../../course/grader/realm/runtime.ts';
 import { decode } from '../../course/grader/realm/wire.ts';
 import type { PreparedProgram } from './messages.ts';
 
@@ -18,7 +18,7 @@ export function takesCommands(program: PreparedProgram): boolean {
 }
 
 /** The names that a program exports. @throws LearnerError if the code can't be loaded */
-export function loadExportNames(program: Program): readonly string[] {
+export function loadExportNames(program: RealmProgram): readonly string[] {
   const bench = new Bench(new Realm(program, SILENT), 1);
   const loaded = bench.life.load().settled;
   bench.end();

@@ -5,7 +5,7 @@ import { UserError, deserializeError } from '../../shared/util/user-error.ts';
 import { findErrorLine, LabChild } from '../../course/grader/child-process.ts';
 import { unlessAborted } from '../../course/grader/unless-aborted.ts';
 import type { PoolWorker } from '../../simulation/workers/worker-pool.ts';
-import type { Reply, Task } from '../../simulation/workers/tasks.ts';
+import type { WorkerReply, WorkerTask } from '../../simulation/workers/tasks.ts';
 import { NO_ANSWER, type ProgramAnswer, type ProgramOrder, type ProgramRequest } from './messages.ts';
 
 /** The heap limit is the same as for the largest exercises, and enough for recorded runs. */
@@ -56,7 +56,7 @@ export class RunningProgram implements PoolWorker {
     order.catch(() => undefined);
   }
 
-  async do(task: Task): Promise<Reply | undefined> {
+  async do(task: WorkerTask): Promise<WorkerReply | undefined> {
     const answer = await this.ask({ kind: 'task', task });
     return answer?.kind === 'done' ? answer.reply : undefined;
   }

@@ -7,7 +7,7 @@ import type { Scene } from '../../engine/scene/scene.ts';
 import { typeOfMessage } from '../../engine/sim/plain-message.ts';
 import type { RunRecord } from '../../engine/sim/recorded-process.ts';
 import type { PoolWorker } from '../../simulation/workers/worker-pool.ts';
-import type { Reply, Task } from '../../simulation/workers/tasks.ts';
+import type { WorkerReply, WorkerTask } from '../../simulation/workers/tasks.ts';
 import { batchResult, seedsIn } from '../../simulation/scenario/batch.ts';
 import type { Counterexample, FailureRef } from '../../simulation/scenario/failing/counterexample.ts';
 import { sceneView } from '../../simulation/scenario/moments.ts';
@@ -58,7 +58,7 @@ export class SceneWorker implements PoolWorker {
     this.performScene = perform;
   }
 
-  async do(task: Task): Promise<Reply | undefined> {
+  async do(task: WorkerTask): Promise<WorkerReply | undefined> {
     try {
       const reply = await this.perform(task);
       return this.stopping.signal.aborted ? undefined : reply;
@@ -72,7 +72,7 @@ export class SceneWorker implements PoolWorker {
     this.stopping.abort();
   }
 
-  private async perform(task: Task): Promise<Reply> {
+  private async perform(task: WorkerTask): Promise<WorkerReply> {
     switch (task.kind) {
       case 'batch': {
         const { scene, seeds } = task.batch;

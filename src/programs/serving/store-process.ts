@@ -6,7 +6,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { format } from 'node:util';
 import { LearnerError } from '../../course/grader/realm/learner-error.ts';
 import { Realm } from '../../course/grader/realm/realm.ts';
-import type { Program } from '../../course/grader/realm/runtime.ts';
+import type { RealmProgram } from '../../course/grader/realm/runtime.ts';
 import { decode, encode } from '../../course/grader/realm/wire.ts';
 import type { NodeId } from '../../engine/sim/process.ts';
 import { messageWithPlace } from '../own-code/live-program.ts';
@@ -29,7 +29,7 @@ const POLL = 50;
 export interface ProcessPlan {
   readonly code: StoreCode;
   /** The same code, ready to run. */
-  readonly program: Program;
+  readonly program: RealmProgram;
   /** Which of the processes this is. */
   readonly id: number;
   /** The process's own port, and those through which it reaches the others, in order. */

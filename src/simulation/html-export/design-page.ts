@@ -1,6 +1,6 @@
 /** A design as a page: its goals, its sizes and limits, and what breaks first, with the runs that show it. */
 import { SECOND } from '../../engine/sim/time.ts';
-import { consequenceOf, type Replay } from '../../design/report/answers.ts';
+import { consequenceOf, type DesignReplay } from '../../design/report/answers.ts';
 import { findCaveats, headlineOf } from '../../design/report/caveats.ts';
 import { buildCapacityReport } from '../../design/report/capacity/report.ts';
 import { designIn } from '../../design/drawing/reading/read-design.ts';
@@ -12,7 +12,7 @@ import type { SavedSession } from '../catalog/saved.ts';
 import type { PageContent, PageFinding, PageRun } from './page.ts';
 
 /** A run that opens late enough for every box to show its load. The scale 0 fits itself to the load. */
-const AT_WORK: Replay = { scale: 0, seed: 1, schedule: [], at: 2.5 * SECOND };
+const AT_WORK: DesignReplay = { scale: 0, seed: 1, schedule: [], at: 2.5 * SECOND };
 
 /**
  * Runs a design, and collects the content of its saved page.
@@ -34,7 +34,7 @@ export async function buildDesignPage(
     runOf(first, 'At its own load', 'Press Play. Select a box to crash it, slow it down or raise its load.'),
   ];
   let isStopped = false;
-  const finding = async (headline: string, details: string, replay: Replay | undefined): Promise<PageFinding> => {
+  const finding = async (headline: string, details: string, replay: DesignReplay | undefined): Promise<PageFinding> => {
     const session = replay && (await pool.replay(text, replay));
     isStopped ||= replay !== undefined && !session;
     return { headline, details, ...(session && { run: runs.push(runOf(session, headline, details)) - 1 }) };

@@ -7,9 +7,9 @@ import { withCounts } from '../../design/report/capacity/sizing.ts';
 import { recordPlayback, injectFault } from '../../design/report/live/playback.ts';
 import { assess } from '../../design/checks/assess.ts';
 import { savedDesign } from '../catalog/user-systems/design/saved.ts';
-import type { Analysis, OnProgress, Reply } from './tasks.ts';
+import type { Analysis, OnProgress, WorkerReply } from './tasks.ts';
 
-export function analyze(task: Analysis, onProgress?: OnProgress): Reply {
+export function analyze(task: Analysis, onProgress?: OnProgress): WorkerReply {
   switch (task.kind) {
     case 'history': {
       const { finding, about, hint } = judgeHistory(task.text, task.options);

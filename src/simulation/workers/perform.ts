@@ -10,13 +10,13 @@ import { sceneView } from '../scenario/moments.ts';
 import { buildSavedSession } from '../scenario/session.ts';
 import { carryOut } from '../scenario/trial.ts';
 import { analyze } from './analyze.ts';
-import { isAnalysis, orFailure, type Analysis, type OnProgress, type Reply, type Task } from './tasks.ts';
+import { isAnalysis, orFailure, type Analysis, type OnProgress, type WorkerReply, type WorkerTask } from './tasks.ts';
 
-export function perform(task: Task, scenes: readonly Scene[], onProgress?: OnProgress): Reply {
+export function perform(task: WorkerTask, scenes: readonly Scene[], onProgress?: OnProgress): WorkerReply {
   return orFailure(() => (isAnalysis(task) ? analyze(task, onProgress) : runScene(task, scenes)));
 }
 
-function runScene(task: Exclude<Task, Analysis>, scenes: readonly Scene[]): Reply {
+function runScene(task: Exclude<WorkerTask, Analysis>, scenes: readonly Scene[]): WorkerReply {
   switch (task.kind) {
     case 'batch':
       return { kind: 'batch', result: carryOutBatch(scenes, task.batch) };

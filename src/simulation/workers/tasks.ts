@@ -5,7 +5,7 @@ import type { Playback } from '../../shared/contract/design/live.ts';
 import type { Ruling } from '../../shared/contract/simulation/playground.ts';
 import type { SceneView } from '../../shared/contract/simulation/simulation.ts';
 import { serializeError, type SerializedError } from '../../shared/util/user-error.ts';
-import type { Breaks, Comparison, Progress, Replay } from '../../design/report/answers.ts';
+import type { Breaks, DesignComparison, Progress, DesignReplay } from '../../design/report/answers.ts';
 import type { FaultInjection, PlaybackStory } from '../../design/report/live/playback.ts';
 import type { Design } from '../../design/run/design.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
@@ -25,7 +25,7 @@ export interface ThreadData {
   readonly scenes: readonly Scene[];
 }
 
-export type Task =
+export type WorkerTask =
   | { readonly kind: 'batch'; readonly batch: Batch }
   | { readonly kind: 'counterexample'; readonly of: FailureRef; readonly isShrunk: boolean }
   | { readonly kind: 'account'; readonly scene: number; readonly seed: number }
@@ -41,7 +41,7 @@ export type Analysis =
   | { readonly kind: 'comparison'; readonly designs: readonly [Design, Design] }
   | { readonly kind: 'assessment'; readonly submission: Submission; readonly checks: readonly Check[] }
   | { readonly kind: 'playback'; readonly design: Design; readonly of: PlaybackStory | FaultInjection }
-  | { readonly kind: 'replay'; readonly text: string; readonly replay: Replay };
+  | { readonly kind: 'replay'; readonly text: string; readonly replay: DesignReplay };
 
 /** The verdict on a history, in words. */
 export interface JudgedHistory extends Pick<HistoryJudgment, 'hint'> {
@@ -62,11 +62,11 @@ export interface RunToOpen {
 /** A run of a design for the whiteboard, and what it takes to open it in full. */
 export interface PlayedDesign {
   readonly playback: Playback;
-  readonly replay: Replay;
+  readonly replay: DesignReplay;
 }
 
 /** The result of a task. If a task fails, the thread continues with others. */
-export type Reply =
+export type WorkerReply =
   | { readonly kind: 'batch'; readonly result: BatchResult }
   | { readonly kind: 'counterexample'; readonly found: Counterexample }
   | { readonly kind: 'account'; readonly account: ScenarioAccount }
@@ -75,23 +75,23 @@ export type Reply =
   | { readonly kind: 'history'; readonly judged: JudgedHistory }
   | { readonly kind: 'flow'; readonly report: FlowReport }
   | { readonly kind: 'breaks'; readonly breaks: Breaks }
-  | { readonly kind: 'comparison'; readonly comparison: Comparison }
+  | { readonly kind: 'comparison'; readonly comparison: DesignComparison }
   | { readonly kind: 'assessment'; readonly assessment: Assessment }
   | ({ readonly kind: 'playback' } & PlayedDesign)
   | { readonly kind: 'replay'; readonly session: SavedSession }
   | { readonly kind: 'failed'; readonly error: SerializedError };
 
 /** What a thread sends: any number of reports on its progress, and then the reply. */
-export type ThreadMessage = Reply | { readonly kind: 'progress'; readonly progress: Progress };
+export type WorkerThreadMessage = WorkerReply | { readonly kind: 'progress'; readonly progress: Progress };
 
 export type OnProgress = (progress: Progress) => void;
 
-export function isAnalysis(task: Task): task is Analysis {
+export function isAnalysis(task: WorkerTask): task is Analysis {
   return !('scene' in task || task.kind === 'batch' || task.kind === 'counterexample');
 }
 
 /** The reply of a task, or its failure if it throws. */
-export function orFailure(work: () => Reply): Reply {
+export function orFailure(work: () => WorkerReply): WorkerReply {
   try {
     return work();
   } catch (error) {

@@ -2,7 +2,7 @@
 import type { FlowReport } from '../../shared/contract/flow/report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow/flow.ts';
 import type { Ruling } from '../../shared/contract/simulation/playground.ts';
-import type { Breaks, Comparison, Replay } from '../../design/report/answers.ts';
+import type { Breaks, DesignComparison, DesignReplay } from '../../design/report/answers.ts';
 import type { FaultInjection, PlaybackStory } from '../../design/report/live/playback.ts';
 import { IN_PARTS } from '../../engine/check/import/events.ts';
 import type { Design } from '../../design/run/design.ts';
@@ -21,10 +21,10 @@ import type {
   OnProgress,
   RunToOpen,
   PlayedDesign,
-  Reply,
-  Task,
+  WorkerReply,
+  WorkerTask,
   ThreadData,
-  ThreadMessage,
+  WorkerThreadMessage,
 } from './tasks.ts';
 
 /** Answers questions about designs. Each gives undefined if the pool was stopped, and throws if a design can't run. */
@@ -35,10 +35,10 @@ export interface DesignPool {
     onProgress?: OnProgress,
   ): Promise<Assessment<Checks> | undefined>;
   whatBreaks(design: Design, onProgress?: OnProgress): Promise<Breaks | undefined>;
-  compare(one: Design, other: Design, onProgress?: OnProgress): Promise<Comparison | undefined>;
+  compare(one: Design, other: Design, onProgress?: OnProgress): Promise<DesignComparison | undefined>;
   playback(design: Design, of: PlaybackStory | FaultInjection): Promise<PlayedDesign | undefined>;
   /** The run behind an answer, to open in a panel. @param text of the design */
-  replay(text: string, replay: Replay): Promise<SavedSession | undefined>;
+  replay(text: string, replay: DesignReplay): Promise<SavedSession | undefined>;
 }
 
 /** Runs scenarios. */
@@ -90,7 +90,7 @@ export interface PoolWorker {
    * Performs a task. Returns undefined if the worker was stopped in the meantime.
    * @throws UserError if it ends by itself
    */
-  do(task: Task, onProgress?: OnProgress): Promise<Reply | undefined>;
+  do(task: WorkerTask, onProgress?: OnProgress): Promise<WorkerReply | undefined>;
   end(): void;
 }
 
@@ -183,7 +183,7 @@ class Pool implements WorkerPool {
     return reply?.kind === 'breaks' ? reply.breaks : undefined;
   }
 
-  async compare(one: Design, other: Design, onProgress?: OnProgress): Promise<Comparison | undefined> {
+  async compare(one: Design, other: Design, onProgress?: OnProgress): Promise<DesignComparison | undefined> {
     const reply = await this.do({ kind: 'comparison', designs: [one, other] }, onProgress);
     return reply?.kind === 'comparison' ? reply.comparison : undefined;
   }
@@ -193,7 +193,7 @@ class Pool implements WorkerPool {
     return reply?.kind === 'playback' ? reply : undefined;
   }
 
-  async replay(text: string, replay: Replay): Promise<SavedSession | undefined> {
+  async replay(text: string, replay: DesignReplay): Promise<SavedSession | undefined> {
     const reply = await this.do({ kind: 'replay', text, replay });
     return reply?.kind === 'replay' ? reply.session : undefined;
   }
@@ -203,7 +203,7 @@ class Pool implements WorkerPool {
     for (const worker of this.all) worker.end();
   }
 
-  private async do(task: Task, onProgress?: OnProgress): Promise<Reply | undefined> {
+  private async do(task: WorkerTask, onProgress?: OnProgress): Promise<WorkerReply | undefined> {
     if (this.isStopped) return undefined;
     const worker = this.idle.pop() ?? this.begin();
     const reply = await worker.do(task, onProgress);
@@ -229,11 +229,11 @@ export class PoolThread implements PoolWorker {
     this.thread = startThread({ script, input: { scenes } satisfies ThreadData });
   }
 
-  async do(task: Task, onProgress?: OnProgress): Promise<Reply | undefined> {
+  async do(task: WorkerTask, onProgress?: OnProgress): Promise<WorkerReply | undefined> {
     const { thread, seconds } = this;
     let limit: ReturnType<typeof setTimeout> | undefined;
     try {
-      return await new Promise<Reply | undefined>((resolve, reject) => {
+      return await new Promise<WorkerReply | undefined>((resolve, reject) => {
         const fail = (why: string): void => reject(new UserError(`${describeTask(task)} ${why}`));
         const restartLimit = (): void => {
           clearTimeout(limit);
@@ -244,7 +244,7 @@ export class PoolThread implements PoolWorker {
         };
         thread.listen({
           message(value) {
-            const message = value as ThreadMessage;
+            const message = value as WorkerThreadMessage;
             if (message.kind !== 'progress') return resolve(message);
             restartLimit();
             onProgress?.(message.progress);
@@ -267,7 +267,7 @@ export class PoolThread implements PoolWorker {
   }
 }
 
-function describeTask(task: Task): string {
+function describeTask(task: WorkerTask): string {
   switch (task.kind) {
     case 'counterexample':
       return `The failing run with seed ${task.of.seed}`;
@@ -293,7 +293,7 @@ function describeTask(task: Task): string {
   }
 }
 
-function remedyFor(task: Task): string {
+function remedyFor(task: WorkerTask): string {
   if (task.kind === 'history') return `shorten it. ${IN_PARTS}`;
   const isSearch = task.kind === 'assessment' && task.checks.every(({ kind }) => kind === 'race');
   if (task.kind === 'flow' || isSearch) return "leave out steps that don't decide the result.";

@@ -8,7 +8,7 @@ import { LabChild } from '../../../src/course/grader/child-process.ts';
 import { compile } from '../../../src/course/grader/compile.ts';
 import { python } from '../../../src/course/grader/languages/language.ts';
 import { ProgramBuilder } from '../../../src/course/grader/languages/program-builder.ts';
-import type { Job } from '../../../src/course/grader/messages.ts';
+import type { GraderJob } from '../../../src/course/grader/messages.ts';
 import { UnsentOutput } from '../../../src/course/grader/unsent-output.ts';
 import { ProcessGroup } from '../../../src/shared/os/process-group.ts';
 import { examples } from '../../harness/expected.ts';
@@ -35,7 +35,8 @@ async function played(input: string): Promise<string[]> {
     const id = children.length + 1;
     const handle = () => ({ ref: () => held++, unref: () => held-- });
     const parts = { ...handle(), channel: handle(), stderr: Object.assign(new PassThrough(), handle()) };
-    const send = (job: Job) => log.push(`send job to child ${id}${isOn('advice') ? `: ${job.onSlowMachine}` : ''}`);
+    const send = (job: GraderJob) =>
+      log.push(`send job to child ${id}${isOn('advice') ? `: ${job.onSlowMachine}` : ''}`);
     const kill = (signal: string) => log.push(`${signal} to child`);
     const child = Object.assign(new EventEmitter(), parts, { connected: true, send, kill });
     assert.deepEqual([cwd, env], [import.meta.dirname, { ELECTRON_RUN_AS_NODE: '1', TZ: 'UTC' }]);

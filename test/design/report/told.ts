@@ -1,5 +1,5 @@
 /** Answers as lines of text. */
-import { sentenceOf, type Progress, type Replay, type ReportRow } from '../../../src/design/report/answers.ts';
+import { sentenceOf, type Progress, type DesignReplay, type ReportRow } from '../../../src/design/report/answers.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import { chart } from '../drawings.ts';
 
@@ -15,7 +15,7 @@ export function deedsOf(schedule: Schedule): readonly string[] {
   return [...new Set(deeds)];
 }
 
-export function opened({ scale, seed, schedule, at, counts = [] }: Replay): string {
+export function opened({ scale, seed, schedule, at, counts = [] }: DesignReplay): string {
   const unusual = [...(scale > 1 ? [`scale ${scale}`] : []), ...(seed === 1 ? [] : [`seed ${seed}`])];
   const sizes = counts.map(({ id, setting, value }) => `${id} with ${value} ${setting}`);
   return [`opens at ${at / 1e6} s`, ...unusual, ...sizes, ...deedsOf(schedule)].join(', ');

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Reply } from '../../../src/simulation/workers/tasks.ts';
+import type { WorkerReply } from '../../../src/simulation/workers/tasks.ts';
 import { SceneWorker } from '../../../src/programs/runtime/scene-worker.ts';
 import { orderFor } from '../../../src/programs/maelstrom/scene-driver.ts';
 import { WORKLOADS } from '../../../src/programs/maelstrom/workloads/workloads.ts';
@@ -20,7 +20,7 @@ function run(text: string) {
   return { worker, batch: worker.do({ kind: 'batch', batch: { scene: 0, seeds: { first: 1, last: 1, step: 1 } } }) };
 }
 
-async function failuresIn(reply: Promise<Reply | undefined>): Promise<readonly string[]> {
+async function failuresIn(reply: Promise<WorkerReply | undefined>): Promise<readonly string[]> {
   const answer = await reply;
   assert.equal(answer?.kind, 'batch');
   return answer.result.failed.flatMap(({ failures }) => failures.map(({ what, why }) => `${what}: ${why}`));

@@ -8,14 +8,14 @@ import { compile } from '../../../src/course/grader/compile.ts';
 import type { ProgramAnswer } from '../../../src/programs/own-code/messages.ts';
 import { registerPacks, registerPacksAround } from '../../../src/programs/own-code/packs.ts';
 import { prepareProgram } from '../../../src/programs/own-code/read-program.ts';
-import type { Reply } from '../../../src/simulation/workers/tasks.ts';
+import type { WorkerReply } from '../../../src/simulation/workers/tasks.ts';
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { Session } from '../../../src/simulation/sessions/session.ts';
 import { standIns } from '../../shared/os/stand-ins.ts';
 
 type AnyKind<All> = { [Key in All extends unknown ? keyof All : never]: Extract<All, Record<Key, unknown>>[Key] };
 type Returned = { nodes: { command: { verb: string } | null }[]; language: string; text: string };
-type Answer = AnyKind<ProgramAnswer> & { reply: AnyKind<Reply>; value: Returned };
+type Answer = AnyKind<ProgramAnswer> & { reply: AnyKind<WorkerReply>; value: Returned };
 
 describe('the process of a program, played in this one', () => {
   const replace = standIns();

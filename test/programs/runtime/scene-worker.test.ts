@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { ProgramError } from '../../../src/programs/runtime/program.ts';
 import { SceneWorker, type Performance } from '../../../src/programs/runtime/scene-worker.ts';
-import type { Task } from '../../../src/simulation/workers/tasks.ts';
+import type { WorkerTask } from '../../../src/simulation/workers/tasks.ts';
 import { compileOrThrow } from '../../../src/simulation/scenario/compile/compile.ts';
 import { sceneView } from '../../../src/simulation/scenario/moments.ts';
 import { carryOut } from '../../../src/simulation/scenario/trial.ts';
@@ -33,11 +33,11 @@ describe('a worker for real programs', () => {
     });
     return { worker, performed };
   }
-  const batch = (first: number, last: number): Task => ({
+  const batch = (first: number, last: number): WorkerTask => ({
     kind: 'batch',
     batch: { scene: 0, seeds: { first, last, step: 1 } },
   });
-  const failing = (seed: number, isShrunk = false): Task => ({
+  const failing = (seed: number, isShrunk = false): WorkerTask => ({
     kind: 'counterexample',
     of: { scene: 0, seed, position: 0 },
     isShrunk,

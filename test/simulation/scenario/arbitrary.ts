@@ -3,7 +3,7 @@ import fc, { type Arbitrary } from 'fast-check';
 import {
   SCENE_VERSION,
   type Claim,
-  type Comparison,
+  type ComparisonOperator,
   type Condition,
   type FieldTest,
   type NodeSet,
@@ -137,12 +137,12 @@ function nodeSet(names: readonly string[], depth = 2): Arbitrary<NodeSet> {
   );
 }
 
-const ANY: readonly Comparison[] = ['=', '!=', '<', '<=', '>', '>='];
+const ANY: readonly ComparisonOperator[] = ['=', '!=', '<', '<=', '>', '>='];
 
 /** The type of a value. Durations are numbers that are written as times. */
 type ValueType = FieldWord['type'] | 'duration';
 
-function comparison(type: ValueType): Arbitrary<Comparison> {
+function comparison(type: ValueType): Arbitrary<ComparisonOperator> {
   return fc.constantFrom(...(type === 'number' || type === 'duration' ? ANY : ANY.slice(0, 2)));
 }
 

@@ -1,7 +1,7 @@
 /** Counts typed arrays and other buffers against the memory limit. V8's own limit covers only its heap. */
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import type { Program } from '../realm/runtime.ts';
+import type { RealmProgram } from '../realm/runtime.ts';
 
 const MEGABYTE = 1024 * 1024;
 /**
@@ -13,7 +13,7 @@ const EVENTS = 100;
 const NEGLIGIBLE = 1 / 10;
 
 /** Calls `onOver` if heap and buffers together exceed the limit after an event. @param limit in megabytes */
-export function withBuffersCounted(program: Program, limit: number, onOver: () => void): Program {
+export function withBuffersCounted(program: RealmProgram, limit: number, onOver: () => void): RealmProgram {
   const isOver = (): boolean => {
     // The external memory includes the buffers, and is much faster to read.
     if (getHeapStatistics().external_memory <= NEGLIGIBLE * limit * MEGABYTE) return false;

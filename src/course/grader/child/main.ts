@@ -1,7 +1,7 @@
 /** The child process that grades exercises. It reports what it can do without permission, and runs jobs. */
 import { isMainThread } from 'node:worker_threads';
 import { runJob } from '../job/run.ts';
-import type { ChildMessage, Job } from '../messages.ts';
+import type { ChildMessage, GraderJob } from '../messages.ts';
 import type { GradeEvent } from '../verdict.ts';
 import { freezeEarly } from './freeze-early.ts';
 import { probe } from './probes.ts';
@@ -23,7 +23,7 @@ function serveJobs(): void {
   // A rejection may be noticed while no case is running: while modules load, or after the last case.
   process.on('unhandledRejection', () => undefined);
   const ready: ChildMessage = { kind: 'ready', openings: probe() };
-  process.on('message', (job: Job) => {
+  process.on('message', (job: GraderJob) => {
     const onProgram = (pid: number, debugPort: number | undefined): void => tell({ kind: 'program', pid, debugPort });
     const emit = (event: GradeEvent): void => tell({ kind: 'event', event });
     const attempt: RunAttempt = (part, emitInAttempt, takesShortcuts) => {

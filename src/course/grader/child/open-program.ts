@@ -5,19 +5,19 @@ import { pathInside } from '../../../shared/os/same-file.ts';
 import type { Sandbox } from '../job/sandbox.ts';
 import { DRIVER_PACKAGE, restoreJdkNames } from '../languages/java-source.ts';
 import { READY } from '../languages/ready-line.ts';
-import type { Job } from '../messages.ts';
+import type { GraderJob } from '../messages.ts';
 import { compileProgram } from '../realm/context-runtime.ts';
-import type { Exchange } from '../realm/conversation.ts';
+import type { ExchangeLine } from '../realm/conversation.ts';
 import { ProgramEnded } from '../realm/program-ended.ts';
 import { processProgram, type ProcessProgram } from '../realm/program-runtime.ts';
-import type { Program } from '../realm/runtime.ts';
+import type { RealmProgram } from '../realm/runtime.ts';
 import { openLineExchange } from './line-exchange.ts';
 import type { AnswerLimit } from './program-process.ts';
 import { Repeated } from './repeatable.ts';
 import { makeStoppable } from './stop.ts';
 
 export interface OpenProgram {
-  readonly program: Program;
+  readonly program: RealmProgram;
   /** The process in which the program runs, if it isn't this one. */
   readonly pid?: number | undefined;
   /** The port on which that process waits for a debugger. */
@@ -37,7 +37,13 @@ export interface OpenProgram {
  * @throws CodeError
  */
 export function openProgram(
-  { program: command, sources, modules, entry, root }: Pick<Job, 'program' | 'sources' | 'modules' | 'entry' | 'root'>,
+  {
+    program: command,
+    sources,
+    modules,
+    entry,
+    root,
+  }: Pick<GraderJob, 'program' | 'sources' | 'modules' | 'entry' | 'root'>,
   script = process.argv[1] ?? '',
   limit?: AnswerLimit,
 ): OpenProgram {
@@ -53,7 +59,7 @@ export function openProgram(
       const answer = exchangeLines(line);
       return answer.includes(DRIVER_PACKAGE) ? restoreJdkNames(answer) : answer;
     };
-    const programBehind = (lines: Exchange): ProcessProgram => ({
+    const programBehind = (lines: ExchangeLine): ProcessProgram => ({
       ...processProgram(lines, entry, new Map(sources.map(({ path }) => [path, path]))),
       respell: spellingIn(command.folder),
     });

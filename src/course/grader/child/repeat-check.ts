@@ -3,7 +3,7 @@ import { simulate } from '../grading/simulation.ts';
 import { Tester } from '../grading/tester.ts';
 import type { RunContext } from '../job/sandbox.ts';
 import { Realm } from '../realm/realm.ts';
-import type { Program } from '../realm/runtime.ts';
+import type { RealmProgram } from '../realm/runtime.ts';
 import { SILENT } from '../job/output.ts';
 import { describeDifference, type Repeated } from './repeatable.ts';
 import { isEnd, Unfit, unfitAfter } from '../job/unfit.ts';
@@ -11,7 +11,7 @@ import { isEnd, Unfit, unfitAfter } from '../job/unfit.ts';
 /** Runs a case twice with the same seed. @throws Unfit if the runs differ, or if one of them never ends */
 export async function checkRepeats(
   repeated: Repeated,
-  program: Program,
+  program: RealmProgram,
   body: Cases[string] | undefined,
   seed: number | undefined,
   context: RunContext,

@@ -3,7 +3,7 @@
  * does, because its context has only virtual time and seeded randomness. Other languages can reach the real clock and
  * real randomness.
  */
-import type { Exchange } from '../realm/conversation.ts';
+import type { ExchangeLine } from '../realm/conversation.ts';
 import type { CaseResult, StackFrame } from '../verdict.ts';
 
 /** The first answer that differed the second time. */
@@ -20,7 +20,7 @@ export class Repeated {
   private see: ((event: string, answer: string) => void) | undefined;
 
   /** Wraps an exchange, so its answers can be compared between runs. */
-  watch(exchange: Exchange): Exchange {
+  watch(exchange: ExchangeLine): ExchangeLine {
     return (line) => {
       const answer = exchange(line);
       this.see?.(line, answer);

@@ -3,7 +3,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { createCallWriter } from '../call-log.ts';
 import type { Sandbox } from '../job/sandbox.ts';
 import { methodIn } from '../job/unfit.ts';
-import { OUT_OF_MEMORY, type Job } from '../messages.ts';
+import { OUT_OF_MEMORY, type GraderJob } from '../messages.ts';
 import { compileModule } from '../realm/context-runtime.ts';
 import { Realm } from '../realm/realm.ts';
 import { TimeUp } from '../realm/time-up.ts';
@@ -27,7 +27,7 @@ export interface ChildSandbox extends Sandbox {
  * @throws CodeError
  */
 export function openSandbox(
-  job: Job,
+  job: GraderJob,
   onProgram: (pid: number, debugPort: number | undefined) => void,
   takesShortcuts = false,
 ): ChildSandbox {

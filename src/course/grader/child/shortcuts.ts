@@ -2,7 +2,7 @@
  * The shortcuts of a program in another language assume that a life's history decides its replies. A program can break
  * that late in a case, for example with the order of a map in Go, and still be right. Its job then goes on without them.
  */
-import type { Job } from '../messages.ts';
+import type { GraderJob } from '../messages.ts';
 import type { GradeEvent, GradingOutcome } from '../verdict.ts';
 
 /** A running job. */
@@ -13,11 +13,11 @@ interface Attempt {
 }
 
 /** Starts a job. It must not emit an event before it returns. */
-export type RunAttempt = (job: Job, emit: (event: GradeEvent) => void, takesShortcuts: boolean) => Attempt;
+export type RunAttempt = (job: GraderJob, emit: (event: GradeEvent) => void, takesShortcuts: boolean) => Attempt;
 
 /** Runs a job with shortcuts. If its program diverges, a new one runs that case again and the rest, without them. */
 export async function runWithShortcuts(
-  job: Job,
+  job: GraderJob,
   attempt: RunAttempt,
   emit: (event: GradeEvent) => void,
 ): Promise<GradingOutcome> {

@@ -3,14 +3,14 @@ import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Sandbox } from '../job/sandbox.ts';
-import type { Job } from '../messages.ts';
-import type { Exchange } from '../realm/conversation.ts';
+import type { GraderJob } from '../messages.ts';
+import type { ExchangeLine } from '../realm/conversation.ts';
 
 /**
  * Lets a call stop the debugger of a program in another language. Only the program can reach its debugger, so the event
  * says where to stop.
  */
-export function makeStoppable(exchange: Exchange): Pick<Sandbox, 'stopIn'> & { readonly marking: Exchange } {
+export function makeStoppable(exchange: ExchangeLine): Pick<Sandbox, 'stopIn'> & { readonly marking: ExchangeLine } {
   let stops = false;
   return {
     marking(line) {
@@ -26,7 +26,7 @@ export function makeStoppable(exchange: Exchange): Pick<Sandbox, 'stopIn'> & { r
 }
 
 /** Lets a call of TypeScript code stop the debugger, with a breakpoint that this process sets itself. */
-export function createBreakpointHook({ root, program }: Job): Pick<Sandbox, 'stopIn'> {
+export function createBreakpointHook({ root, program }: GraderJob): Pick<Sandbox, 'stopIn'> {
   if (root === null || program) return {};
   // Only a child that is being debugged may use the inspector.
   const { Session } = createRequire(process.execPath)('node:inspector') as typeof import('node:inspector');

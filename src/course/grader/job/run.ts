@@ -8,7 +8,7 @@ import { explainImport, nameIn } from '../languages/language.ts';
 import { reword, rewordOutcome, createWording } from '../languages/wording.ts';
 import { simulate } from '../grading/simulation.ts';
 import { Tester, type RunMode } from '../grading/tester.ts';
-import type { Job } from '../messages.ts';
+import type { GraderJob } from '../messages.ts';
 import { CodeError } from '../realm/program.ts';
 import { TimeUp } from '../realm/time-up.ts';
 import { decode } from '../realm/wire.ts';
@@ -40,7 +40,7 @@ import { describeEnd, isEnd, Unfit, unfitAfter } from './unfit.ts';
  * @param onFailing gets a case that has failed, before its run is shrunk and explained
  */
 export async function runJob(
-  job: Job,
+  job: GraderJob,
   open: () => Sandbox | Promise<Sandbox>,
   emit: (event: GradeEvent) => void,
   onFailing?: (id: string) => void,
@@ -136,7 +136,7 @@ function runTopLevelTimers({ clock }: Bench, sandbox: Sandbox): readonly Learner
 /** Matches the names of errors that mean that a module can't be parsed or imported, or that Go's driver refuses it. */
 const LOAD_ERRORS = /^(?:Declaration|Import|ModuleNotFound|Syntax|Indentation|Tab)Error$/;
 
-function checkExports(bench: Bench, realm: Realm, job: Job, sources: LearnerSources): void {
+function checkExports(bench: Bench, realm: Realm, job: GraderJob, sources: LearnerSources): void {
   const loaded = bench.life.load().settled;
   if (!loaded) throw new Error('A module is loaded at once.');
   if (loaded.kind === 'returned') {
@@ -274,7 +274,7 @@ async function runCase(
 }
 
 /** Decides how a case runs: as written, with one seed, with more seeds, or with a given schedule in one simulation. */
-function buildRunMode({ seed, more, replay }: Job, emit: RunContext['emit']): RunMode {
+function buildRunMode({ seed, more, replay }: GraderJob, emit: RunContext['emit']): RunMode {
   let simulationCount = 0;
   return {
     seed: seed ?? undefined,

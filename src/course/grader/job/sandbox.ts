@@ -1,5 +1,5 @@
 import type { Cases } from '../grading/api.ts';
-import type { Job } from '../messages.ts';
+import type { GraderJob } from '../messages.ts';
 import type { RealmOutput } from '../realm/host-bridge.ts';
 import type { CompiledModule } from '../realm/program.ts';
 import type { Realm } from '../realm/realm.ts';
@@ -8,7 +8,7 @@ import type { LearnerSources } from './sources.ts';
 
 /** The job and the means to run it, which every step of a run receives. */
 export interface RunContext {
-  readonly job: Job;
+  readonly job: GraderJob;
   readonly sources: LearnerSources;
   readonly sandbox: Sandbox;
   readonly emit: (event: GradeEvent) => void;

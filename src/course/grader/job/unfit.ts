@@ -2,7 +2,7 @@
 import { counted } from '../../../shared/util/numbers.ts';
 import { SeededFailure } from '../grading/failures.ts';
 import { nameIn } from '../languages/language.ts';
-import type { Job } from '../messages.ts';
+import type { GraderJob } from '../messages.ts';
 import type { Realm } from '../realm/realm.ts';
 import { TimeUp } from '../realm/time-up.ts';
 import type { GradingOutcome } from '../verdict.ts';
@@ -52,7 +52,7 @@ export async function unfitAfter(error: unknown, realm: Realm, context: RunConte
 }
 
 /** Writes a method's name as the job's language does, such as `Till.add_sale` for `Till.addSale`. */
-export function methodIn({ language }: Pick<Job, 'language'>, name: string): string {
+export function methodIn({ language }: Pick<GraderJob, 'language'>, name: string): string {
   return name.replace(/\w+$/, (last) => nameIn(language, last));
 }
 

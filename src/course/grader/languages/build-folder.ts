@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import path from 'node:path';
 import { realPath } from '../../../shared/os/real-path.ts';
 import { runToEnd, type Ending } from '../../../shared/os/run-to-end.ts';
-import type { Job, ProgramCommand } from '../messages.ts';
+import type { GraderJob, ProgramCommand } from '../messages.ts';
 import type { SourceFile } from '../verdict.ts';
 import { discard, entryFor, restore, save } from './build-cache.ts';
 import { BUILD_MS, explainBuildFailure, unableToWrite, type BuildFailure } from './build-failure.ts';
@@ -22,7 +22,7 @@ export interface BuildOrder {
 }
 
 export type Built =
-  | ({ readonly kind: 'built'; readonly command: ProgramCommand } & Pick<Job, 'entry' | 'sources' | 'leftOut'>)
+  | ({ readonly kind: 'built'; readonly command: ProgramCommand } & Pick<GraderJob, 'entry' | 'sources' | 'leftOut'>)
   | BuildFailure;
 
 export interface FolderOptions {

@@ -4,9 +4,9 @@ import { constants, createContext, Script } from 'node:vm';
 import type { ContextGuest, HostBridge } from './bridge.ts';
 import { GUEST_FILE, guestSource } from './guest/source.ts';
 import { codeError, PREFIX, wrapModule, type CompiledModule } from './program.ts';
-import type { Program, Runtime } from './runtime.ts';
+import type { RealmProgram, Runtime } from './runtime.ts';
 
-export interface ScriptProgram extends Program {
+export interface ScriptProgram extends RealmProgram {
   /** Each script evaluates to a wrapper: `(exports, require, module) => void`. */
   readonly scripts: ReadonlyMap<string, Script>;
 }

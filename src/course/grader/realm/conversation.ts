@@ -1,9 +1,9 @@
 /** Turns the messages of lives into lines for a program, and sends as few lines as it can. */
 import { ProgramEnded } from './program-ended.ts';
-import type { ReplyCache, Turn } from './reply-cache.ts';
+import type { ReplyCache, CachedReply } from './reply-cache.ts';
 
 /** Sends a line to the program, and returns the line that it answers. */
-export type Exchange = (line: string) => string;
+export type ExchangeLine = (line: string) => string;
 
 /** Separates the messages of a batch, and their replies. Compact JSON never contains it. */
 const SEPARATOR = '\t';
@@ -15,8 +15,8 @@ const LONGEST_HISTORY = 50_000;
 const LONGEST_BATCH = 200_000;
 
 /** What all lives in one process share. */
-export class Connection {
-  private readonly exchange: Exchange;
+export class ProcessConnection {
+  private readonly exchange: ExchangeLine;
   /** Whether the program has said that it knows the protocol's shortcuts. */
   hasShortcuts = false;
   /** Whether the program has said that it knows the event `stacks`. */
@@ -30,7 +30,7 @@ export class Connection {
   private deferred = '';
   private expected = '';
 
-  constructor(exchange: Exchange) {
+  constructor(exchange: ExchangeLine) {
     this.exchange = exchange;
   }
 
@@ -76,14 +76,14 @@ export class Connection {
  * order, but in batches, and has to give the predicted replies.
  */
 export class NetworkHistory {
-  private readonly connection: Connection;
+  private readonly connection: ProcessConnection;
   private readonly cache: ReplyCache;
   /** The position of each running life among those that have begun in this simulation. */
   private readonly lives = new Map<Conversation, number>();
   private begun = 0;
-  private latest: Turn | undefined;
+  private latest: CachedReply | undefined;
 
-  constructor(connection: Connection, cache: ReplyCache) {
+  constructor(connection: ProcessConnection, cache: ReplyCache) {
     this.connection = connection;
     this.cache = cache;
   }
@@ -120,18 +120,18 @@ export class NetworkHistory {
  * one batch, and has to give the same replies as the cache did.
  */
 export class Conversation {
-  private readonly connection: Connection;
+  private readonly connection: ProcessConnection;
   private readonly cache: ReplyCache | undefined;
   private readonly network: NetworkHistory | undefined;
   /** The life's number in the process; 0 until the program has heard of it. */
   private life = 0;
   /** The end of the life's history in the cache, as long as it is recorded. */
-  private latest: Turn | undefined;
+  private latest: CachedReply | undefined;
   private length = 0;
-  private readonly unsent: Turn[] = [];
+  private readonly unsent: CachedReply[] = [];
 
   /** @param cache for a life on a machine of its own @param network for the life of a node */
-  constructor(connection: Connection, cache?: ReplyCache, network?: NetworkHistory) {
+  constructor(connection: ProcessConnection, cache?: ReplyCache, network?: NetworkHistory) {
     this.connection = connection;
     this.cache = cache;
     this.network = network;

@@ -5,7 +5,7 @@ import type { LearnerError } from './learner-error.ts';
 import type { Life } from './life.ts';
 import { deterministicMath } from './math.ts';
 import { resolveImport } from './program.ts';
-import type { Program } from './runtime.ts';
+import type { RealmProgram } from './runtime.ts';
 import type { SwallowedErrors } from './swallowed-errors.ts';
 import { decode, encode, PromiseRef } from './wire.ts';
 
@@ -21,7 +21,7 @@ export type Callback = (...values: unknown[]) => unknown;
 
 /** The part of a realm that the guest's calls reach. */
 interface BridgeHost {
-  readonly program: Program;
+  readonly program: RealmProgram;
   readonly output: RealmOutput;
   readonly present: Life;
   readonly prints: boolean;

@@ -3,11 +3,11 @@
  * all of the event's effects. docs/reference/grader-protocol.md describes the protocol.
  */
 import type { GuestBridge, HostBridge, WireError, WireOutcome, WireWait } from './bridge.ts';
-import { Connection, Conversation, NetworkHistory, type Exchange } from './conversation.ts';
+import { ProcessConnection, Conversation, NetworkHistory, type ExchangeLine } from './conversation.ts';
 import { createOwnNumbering, createSharedNumbering, type Numbering } from './numbering.ts';
 import { ProgramEnded } from './program-ended.ts';
 import { ReplyCache } from './reply-cache.ts';
-import type { Program, RunFacts, Runtime } from './runtime.ts';
+import type { RealmProgram, RunFacts, Runtime } from './runtime.ts';
 import { ShowPrefetch } from './show-prefetch.ts';
 
 /** The frames of a stack as a program reports them, the innermost first. */
@@ -92,13 +92,13 @@ interface Shortcuts {
   readonly prefetch: ShowPrefetch;
 }
 
-export interface ProcessProgram extends Program {
+export interface ProcessProgram extends RealmProgram {
   /**
    * Returns a `start` that takes the protocol's shortcuts, if the program knows them. It is for the many runs of a case,
    * in which nobody looks at the places behind effects.
    * @param cacheSize of each reply cache in bytes, or 0 for none
    */
-  startWithShortcuts(cacheSize: number): Program['start'];
+  startWithShortcuts(cacheSize: number): RealmProgram['start'];
   /** Has the program confirm the replies that the tests have got ahead of it. @throws ProgramEnded */
   catchUp(): void;
   /** Whether the shortcuts have misled the tests. Nothing can run after that. */
@@ -109,8 +109,12 @@ export interface ProcessProgram extends Program {
  * A program that runs in another process, behind an exchange.
  * @param files the learner's files by the names that the program gives them
  */
-export function processProgram(exchange: Exchange, entry: string, files: ReadonlyMap<string, string>): ProcessProgram {
-  const connection = new Connection(exchange);
+export function processProgram(
+  exchange: ExchangeLine,
+  entry: string,
+  files: ReadonlyMap<string, string>,
+): ProcessProgram {
+  const connection = new ProcessConnection(exchange);
   return {
     entry,
     files,
@@ -128,7 +132,7 @@ export function processProgram(exchange: Exchange, entry: string, files: Readonl
   };
 }
 
-function startProgram(connection: Connection, host: HostBridge, run?: RunFacts, shortcuts?: Shortcuts): Runtime {
+function startProgram(connection: ProcessConnection, host: HostBridge, run?: RunFacts, shortcuts?: Shortcuts): Runtime {
   const lives = new Map<number, RemoteLife>();
   const sharedNumbering = createSharedNumbering();
   let places: Places = [];

@@ -9,7 +9,7 @@ import { createHostBridge, type Callback, type RealmOutput } from './host-bridge
 import { LearnerError } from './learner-error.ts';
 import { Life, type ResultWatcher } from './life.ts';
 import type { Machine } from './machine.ts';
-import type { Program, RunFacts, Runtime } from './runtime.ts';
+import type { RealmProgram, RunFacts, Runtime } from './runtime.ts';
 import { parseFrames } from './stack.ts';
 import { SwallowedErrors } from './swallowed-errors.ts';
 import type { Settled, LearnerCall } from './task.ts';
@@ -17,7 +17,7 @@ import { TimeUp } from './time-up.ts';
 import { decode, encode, ErrorValue } from './wire.ts';
 
 export class Realm implements RunFacts {
-  readonly program: Program;
+  readonly program: RealmProgram;
   readonly output: RealmOutput;
   private readonly guest: Runtime;
   private readonly callbacks = new Map<number, Callback>();
@@ -55,7 +55,7 @@ export class Realm implements RunFacts {
   private uncaught: LearnerError | undefined;
   private fault: Error | undefined;
 
-  constructor(program: Program, output: RealmOutput) {
+  constructor(program: RealmProgram, output: RealmOutput) {
     this.program = program;
     this.output = output;
     this.guest = program.start(createHostBridge(this), this);

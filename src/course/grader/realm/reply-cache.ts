@@ -4,11 +4,11 @@
  */
 
 /** A message and its reply, after the messages on the path from the root. */
-export interface Turn {
+export interface CachedReply {
   readonly message: string;
   readonly reply: string;
   /** The turns that have followed. Most have only one, for which a map would take more memory than the texts. */
-  next: Turn | Map<string, Turn> | undefined;
+  next: CachedReply | Map<string, CachedReply> | undefined;
 }
 
 /** How many replies a program has to repeat exactly before the cache answers in its place. */
@@ -35,7 +35,7 @@ export class ReplyCache {
     return this.repeated >= PROBATION && !this.hasDiffered;
   }
 
-  find({ next }: Turn, message: string): Turn | undefined {
+  find({ next }: CachedReply, message: string): CachedReply | undefined {
     if (next instanceof Map) return next.get(message);
     return next?.message === message ? next : undefined;
   }
@@ -44,7 +44,7 @@ export class ReplyCache {
    * Notes a reply of the program, or compares it with the known one.
    * @returns undefined once any reply has differed
    */
-  record(after: Turn, message: string, reply: string): Turn | undefined {
+  record(after: CachedReply, message: string, reply: string): CachedReply | undefined {
     const known = this.find(after, message);
     this.hasDiffered ||= known !== undefined && known.reply !== reply;
     if (this.hasDiffered) return undefined;
@@ -53,7 +53,7 @@ export class ReplyCache {
     return known;
   }
 
-  private add(after: Turn, turn: Turn): Turn {
+  private add(after: CachedReply, turn: CachedReply): CachedReply {
     const { next } = after;
     if (!next) after.next = turn;
     else after.next = (next instanceof Map ? next : new Map([[next.message, next]])).set(turn.message, turn);
@@ -63,6 +63,6 @@ export class ReplyCache {
   }
 }
 
-function createRoot(): Turn {
+function createRoot(): CachedReply {
   return { message: '', reply: '', next: undefined };
 }

@@ -2,7 +2,7 @@
 import type { StackFrame } from '../verdict.ts';
 import type { GuestBridge, HostBridge } from './bridge.ts';
 
-export interface Program {
+export interface RealmProgram {
   /** The file that exports what the tests call. */
   readonly entry: string;
   /** The path of each of the learner's files, by its name in stack traces. */

@@ -1,6 +1,6 @@
 /** The sandbox of a browser's worker. There is no `vm`, so each realm is an instance of QuickJS in WebAssembly. */
 import type { Sandbox } from '../job/sandbox.ts';
-import type { Job } from '../messages.ts';
+import type { GraderJob } from '../messages.ts';
 import { wrapModule } from '../realm/program.ts';
 import { Realm } from '../realm/realm.ts';
 import type { GradeRequest } from '../verdict.ts';
@@ -16,7 +16,7 @@ import { QuickJsEngine } from './quickjs-engine.ts';
  * @throws CodeError
  */
 export async function openSandbox(
-  { modules, entry }: Job,
+  { modules, entry }: GraderJob,
   limits: GradeRequest['limits'],
   onOutOfMemory: () => void,
   onSlowCall?: (method: string | undefined) => void,

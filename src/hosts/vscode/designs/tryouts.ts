@@ -4,7 +4,7 @@ import type { TryoutsState } from '../../../shared/contract/course/questions.ts'
 import { Throttle } from '../../../shared/contract/messaging/throttle.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { DesignEntry } from '../../../course/interview/entry.ts';
-import type { Progress, Replay } from '../../../design/report/answers.ts';
+import type { Progress, DesignReplay } from '../../../design/report/answers.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import { ReportJob } from './job.ts';
 import type { DesignServices } from './services.ts';
@@ -22,7 +22,7 @@ const PROGRESS_MS = 200;
 /** Opens a run of a candidate's design beside the questions. */
 export async function openReplay(
   services: Services,
-  run: { readonly text: string; readonly replay: Replay; readonly headline: string; readonly details: string },
+  run: { readonly text: string; readonly replay: DesignReplay; readonly headline: string; readonly details: string },
 ): Promise<void> {
   const pool = await services.runService.create([], 1);
   const session = await pool.replay(run.text, run.replay).finally(() => pool.stop());

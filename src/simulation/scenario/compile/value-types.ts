@@ -1,6 +1,6 @@
 /** The types of values, and which of them can be compared. */
 import type { AstNode } from 'langium';
-import type { Comparison } from '../../../engine/scene/scene.ts';
+import type { ComparisonOperator } from '../../../engine/scene/scene.ts';
 import type { FieldWord } from '../../../engine/scene/vocabulary.ts';
 import type { CompileContext } from './place.ts';
 
@@ -18,7 +18,7 @@ export function typeOf(field: Partial<FieldWord> | undefined): ValueType | undef
 export function checkComparison(
   node: AstNode,
   one: ValueType | undefined,
-  by: Comparison,
+  by: ComparisonOperator,
   other: ValueType | undefined,
   { problems }: CompileContext,
 ): void {

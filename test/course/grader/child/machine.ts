@@ -5,12 +5,12 @@ import files from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { mock } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import type { Job } from '../../../../src/course/grader/messages.ts';
+import type { GraderJob } from '../../../../src/course/grader/messages.ts';
 import { prepareJob } from '../../../../src/course/grader/prepare.ts';
 import { request } from '../support.ts';
 
-export const jobOf = async (cases: string): Promise<Job> =>
-  ((await prepareJob(request('', cases), { onSlowMachine: '' })) as { job: Job }).job;
+export const jobOf = async (cases: string): Promise<GraderJob> =>
+  ((await prepareJob(request('', cases), { onSlowMachine: '' })) as { job: GraderJob }).job;
 
 /**
  * @param answer the content of a file in /proc, or the output of a command. It returns undefined if the process has

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Connection, Conversation, NetworkHistory } from '../../../../src/course/grader/realm/conversation.ts';
+import { ProcessConnection, Conversation, NetworkHistory } from '../../../../src/course/grader/realm/conversation.ts';
 import { ProgramEnded } from '../../../../src/course/grader/realm/program-ended.ts';
 import { PROBATION, ReplyCache } from '../../../../src/course/grader/realm/reply-cache.ts';
 
@@ -7,7 +7,7 @@ import { PROBATION, ReplyCache } from '../../../../src/course/grader/realm/reply
 function echoing(capacity = 1_000_000) {
   const lines: string[] = [];
   const program = { reply: (name: string) => name };
-  const connection = new Connection((line) => {
+  const connection = new ProcessConnection((line) => {
     lines.push(line);
     return line
       .split('\t')
