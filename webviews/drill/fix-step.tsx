@@ -1,12 +1,12 @@
 /** The learner says their fix, and then runs one that is offered, or their own. */
 import { useSignal } from '@preact/signals';
-import type { DrillState, Outcome } from '../../src/shared/contract/course/drill.ts';
+import type { DrillState, DrillOutcome } from '../../src/shared/contract/course/drill.ts';
 import { Button } from '../kit/controls/button.tsx';
 import { WithCode } from '../kit/text/with-code.tsx';
 import type { Controls } from './controls.ts';
 import { SayField } from './say-field.tsx';
 
-const SIGNS: Readonly<Record<Outcome, string>> = { held: '✓', broke: '✗', unchecked: '?' };
+const SIGNS: Readonly<Record<DrillOutcome, string>> = { held: '✓', broke: '✗', unchecked: '?' };
 
 export function FixStep(controls: Controls) {
   const { state, move } = controls;

@@ -4,7 +4,7 @@ import type { Signal } from '@preact/signals';
 import * as v from 'valibot';
 import { MAX_CHOSEN_DIVES, type PosingState } from '../../src/shared/contract/interview/any-question.ts';
 import type { InterviewContract } from '../../src/shared/contract/interview/interview.ts';
-import type { Level } from '../../src/shared/contract/course/questions.ts';
+import type { Seniority } from '../../src/shared/contract/course/questions.ts';
 import { LENGTHS } from '../../src/shared/contract/interview/stages.ts';
 import { Button } from '../kit/controls/button.tsx';
 import type { Panel } from '../kit/panel/panel.tsx';
@@ -24,7 +24,7 @@ export function AnyQuestion({ panel, posing, drafts }: AnyQuestionProps) {
   const prompt = drafts.of({ id: `${id}/prompt`, options: [], written: posing.prompt }).text;
   const dives = useUnconfirmed('posing/dives', v.array(v.string()), posing.dives);
   const minutes = useUnconfirmed('posing/minutes', v.picklist(LENGTHS), posing.minutes);
-  const pose = (interviewer?: { model: string; level: Level }): void => {
+  const pose = (interviewer?: { model: string; level: Seniority }): void => {
     void panel.attempt('pose', { prompt: prompt.value, dives: dives.value, minutes: minutes.value, interviewer });
   };
   const start = (event: Event): void => {

@@ -1,6 +1,6 @@
-import type { Level } from '../../src/shared/contract/course/questions.ts';
+import type { Seniority } from '../../src/shared/contract/course/questions.ts';
 
-export const LEVELS: readonly (readonly [level: Level, name: string])[] = [
+export const LEVELS: readonly (readonly [level: Seniority, name: string])[] = [
   ['mid', 'Mid-level'],
   ['senior', 'Senior'],
   ['principal', 'Principal'],

@@ -1,7 +1,7 @@
 /** Chooses the language model and the position, and shows what is sent before anything is. */
 import { signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import type { Level, ReaderState } from '../../src/shared/contract/course/questions.ts';
+import type { Seniority, ReaderState } from '../../src/shared/contract/course/questions.ts';
 import { Button } from '../kit/controls/button.tsx';
 import type { AnsweringPanel } from './answering.ts';
 import { LEVELS } from './levels.ts';
@@ -15,14 +15,14 @@ interface ModelChoiceProps {
   readonly hasLevel: boolean;
   readonly action: (model: string) => string;
   readonly appearance?: 'primary' | 'secondary';
-  readonly onChoose: (model: string, level: Level | null) => void;
+  readonly onChoose: (model: string, level: Seniority | null) => void;
   /** More buttons. */
   readonly children?: ComponentChildren;
 }
 
 /** The chosen model, which is the same for a conversation and its review. */
 const chosen = signal('');
-const chosenLevel = signal<Level | null>(null);
+const chosenLevel = signal<Seniority | null>(null);
 
 export function chosenModel(models: readonly Model[]): Model | undefined {
   return models.find(({ id }) => id === chosen.value) ?? models[0];
@@ -44,7 +44,10 @@ export function ModelChoice(props: ModelChoiceProps) {
         {hasLevel ? (
           <label>
             Position{' '}
-            <select value={level} onChange={({ currentTarget }) => (chosenLevel.value = currentTarget.value as Level)}>
+            <select
+              value={level}
+              onChange={({ currentTarget }) => (chosenLevel.value = currentTarget.value as Seniority)}
+            >
               {LEVELS.map(([id, name]) => (
                 <option key={id} value={id}>
                   {name}

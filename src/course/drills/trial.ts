@@ -1,6 +1,6 @@
 /** Puts a design to a drill's test: a run of its load or incident, or the search of its race. */
 import { tellGivens } from '../../shared/contract/design/challenge.ts';
-import type { Outcome } from '../../shared/contract/course/drill.ts';
+import type { DrillOutcome } from '../../shared/contract/course/drill.ts';
 import type { FlowReport } from '../../shared/contract/flow/report.ts';
 import type { Playback } from '../../shared/contract/design/live.ts';
 import { UserError } from '../../shared/util/user-error.ts';
@@ -9,7 +9,7 @@ import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
 import type { DrillContent, DrillDesign } from '../pack/design-drills/drill.ts';
 
 export interface DrillResult {
-  readonly outcome: Outcome;
+  readonly outcome: DrillOutcome;
   /** Takes the place of the outcome's usual headline. */
   readonly headline?: string;
   /** A sentence that says what the run measured, or what the search found. */

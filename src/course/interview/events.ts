@@ -1,7 +1,7 @@
 /** What can happen to an interview, and what it asks its host to do. */
 import type { ChallengeMove, TrialResult } from '../../shared/contract/interview/challenge-step.ts';
 import type { PointMark } from '../../shared/contract/interview/comparison.ts';
-import type { Answer, Level } from '../../shared/contract/course/questions.ts';
+import type { Answer, Seniority } from '../../shared/contract/course/questions.ts';
 import type { Correction, Format, Notes, StageWork } from '../../shared/contract/interview/stages.ts';
 import type { Marker } from '../progress/open-answers.ts';
 import type { Asked } from './answers.ts';
@@ -20,7 +20,7 @@ export type InterviewEvent =
   | { kind: 'endStage'; work: StageWork; notes?: Notes | undefined }
   | { kind: 'goOn' }
   | { kind: 'answer'; answer: Answer }
-  | { kind: 'converse'; model: string; level: Level }
+  | { kind: 'converse'; model: string; level: Seniority }
   /** The learner's own assistant has led the whole interview, and its runs were repeated here. */
   | { kind: 'ledElsewhere'; mock: LinkedMock; runs: ConversationRun[] }
   | { kind: 'say'; text: string; design: string; model: string }
@@ -41,7 +41,7 @@ export type InterviewEvent =
   /** A model has taken a request, with so many input tokens. */
   | { kind: 'sent'; tokens: number }
   | { kind: 'replied'; text: string }
-  | { kind: 'reviewed'; review: ModelReview; level: Level | null; practice: string[] };
+  | { kind: 'reviewed'; review: ModelReview; level: Seniority | null; practice: string[] };
 
 export type InterviewEffect =
   | { kind: 'keepText'; asked: Asked; text: string }

@@ -1,5 +1,5 @@
 /** Reads the state of an interview in its context. It never changes; `step` makes the next one. */
-import type { Level } from '../../shared/contract/course/questions.ts';
+import type { Seniority } from '../../shared/contract/course/questions.ts';
 import { InterviewAnswers, type Asked } from './answers.ts';
 import type { WalkthroughFlaw } from './challenges/walked.ts';
 import type { ChallengeRecord } from './challenges/record.ts';
@@ -7,20 +7,20 @@ import type { DesignEntry } from './entry.ts';
 import { isWritten, type WrittenQuestion } from './material.ts';
 import { areDecisive } from './report/standings.ts';
 import { Stages } from './stages/stages.ts';
-import type { Context, InterviewSet, State } from './state.ts';
+import type { InterviewContext, InterviewSet, StoredInterview } from './state.ts';
 import type { InterviewStep } from './steps.ts';
 import type { Conversation, ConversationLine } from './talk/conversation.ts';
 
 export class Interview {
-  readonly state: State;
-  readonly context: Context;
+  readonly state: StoredInterview;
+  readonly context: InterviewContext;
   readonly set: InterviewSet;
   readonly phase: InterviewStep;
   readonly answers: InterviewAnswers;
   /** The interview's stages. They are undefined unless the candidate has chosen a format with stages. */
   readonly stages: Stages | undefined;
 
-  constructor(state: State, context: Context) {
+  constructor(state: StoredInterview, context: InterviewContext) {
     this.state = state;
     this.context = context;
     this.set = context.set;
@@ -31,7 +31,7 @@ export class Interview {
     this.answers = new InterviewAnswers(questions, state, context.outcomes);
   }
 
-  with(changes: Partial<State>): Interview {
+  with(changes: Partial<StoredInterview>): Interview {
     return new Interview({ ...this.state, ...changes }, this.context);
   }
 
@@ -45,7 +45,7 @@ export class Interview {
   }
 
   /** The state to store, with the clock stopped. */
-  get saved(): State {
+  get saved(): StoredInterview {
     return { ...this.state, stages: this.stages?.pausedAt(this.context.now) };
   }
 
@@ -117,7 +117,7 @@ export class Interview {
     return isScenario && this.phase.kind === 'choosing';
   }
 
-  get level(): Level {
+  get level(): Seniority {
     const { review, conversation, level, decision } = this.state;
     return review?.level ?? conversation?.level ?? level ?? decision?.level ?? this.context.level;
   }

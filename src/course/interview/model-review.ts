@@ -1,6 +1,6 @@
 /** A language model's review of a mock interview, as it is stored and as the panel shows it. */
 import * as v from 'valibot';
-import { Level, Reviewed, ReviewedPoint } from '../../shared/contract/course/questions.ts';
+import { Seniority, Reviewed, ReviewedPoint } from '../../shared/contract/course/questions.ts';
 import type { WalkthroughFlaw } from './challenges/walked.ts';
 import type { ChallengeRecord } from './challenges/record.ts';
 import { LEVEL_NAMES, Opinion } from './review.ts';
@@ -11,7 +11,7 @@ export const SavedReview = v.object({
   points: v.record(v.string(), v.array(ReviewedPoint)),
   /** The estimates that a model found in a conversation of a stored format before 6, by id. */
   estimates: v.optional(v.record(v.string(), v.string())),
-  level: v.nullish(Level),
+  level: v.nullish(Seniority),
   opinion: v.optional(Opinion),
 });
 export type SavedReview = v.InferOutput<typeof SavedReview>;

@@ -5,7 +5,7 @@ import { escapeXml } from '../../shared/util/xml.ts';
 import type { Challenge } from '../../design/checks/challenges/challenge.ts';
 import { tellGoals } from '../../design/checks/challenges/run/goals.ts';
 import { ChallengeNumbers } from '../../design/checks/challenges/layout/numbers.ts';
-import type { Approach, Dive, Probe } from '../pack/deep-dives/dive.ts';
+import type { DiveApproach, Dive, Probe } from '../pack/deep-dives/dive.ts';
 import { renderSnippet } from '../pack/markdown/markdown.ts';
 import { printablePage } from '../pack/markdown/printable-page.ts';
 import { checkEstimates, type EstimatedQuantity } from '../practice/estimates.ts';
@@ -97,7 +97,7 @@ function diveOf({ opening, hint, approaches, skip }: Dive): string {
   return [...start.map(paragraph), ...approaches.map((approach) => approachOf(approach, skip))].join('');
 }
 
-function approachOf({ name, says, unfit, exposedBy, probes }: Approach, skip: Dive['skip']): string {
+function approachOf({ name, says, unfit, exposedBy, probes }: DiveApproach, skip: Dive['skip']): string {
   const heading = `<h3>${escapeXml(name)}</h3>\n${paragraph(`“${says}”`)}`;
   if (unfit)
     return heading + (exposedBy ? paragraph(`Ask: ${exposedBy}`) : '') + paragraph(`This doesn't work here. ${unfit}`);

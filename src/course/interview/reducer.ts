@@ -20,7 +20,7 @@ import { isOpenFlaw } from './report/outcome.ts';
 import { areDecisive, isCleared } from './report/standings.ts';
 import { metPoints } from './review.ts';
 import { turnsIn } from './stages/timetable.ts';
-import type { Context, State } from './state.ts';
+import type { InterviewContext, StoredInterview } from './state.ts';
 import { stagedSteps, WRITTEN_STEPS, type InterviewStep } from './steps.ts';
 import { answerOf } from './talk/conversation.ts';
 import { beginConversation, endAsLedElsewhere, endConversation, goOnInWriting, withRuns } from './talk/ends.ts';
@@ -44,10 +44,10 @@ const HANDLERS: Readonly<Record<InterviewStep['kind'], Handler>> = {
  * @throws UserError if what the candidate has handed in doesn't fit
  */
 export function step(
-  state: State,
+  state: StoredInterview,
   event: InterviewEvent,
-  context: Context,
-): { state: State; effects: InterviewEffect[] } {
+  context: InterviewContext,
+): { state: StoredInterview; effects: InterviewEffect[] } {
   const before = new Interview(state, context);
   const effects: InterviewEffect[] = [];
   const handled = inAnyPhase(before, event) ?? HANDLERS[before.phase.kind](before, event, effects);
@@ -92,7 +92,7 @@ function settle(interview: Interview): Interview {
 }
 
 /** Ends the current step. */
-function leave(interview: Interview, changes: Partial<State> = {}): Interview {
+function leave(interview: Interview, changes: Partial<StoredInterview> = {}): Interview {
   return interview.with({ ...changes, steps: interview.state.steps.slice(1) });
 }
 

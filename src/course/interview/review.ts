@@ -3,7 +3,7 @@
  * unchecked.
  */
 import * as v from 'valibot';
-import type { Level, ReviewedPoint } from '../../shared/contract/course/questions.ts';
+import type { Seniority, ReviewedPoint } from '../../shared/contract/course/questions.ts';
 import type { DistributedSystemsTopic } from '../pack/model.ts';
 import { controlPoints } from './controls.ts';
 import { AnswerEvidence, type QuoteFinding } from './evidence.ts';
@@ -29,12 +29,12 @@ export interface ModelReview {
 export interface ReviewRequest {
   readonly answers: readonly Answered[];
   /** The level that the candidate prepares for, or null outside interviews. */
-  readonly level: Level | null;
+  readonly level: Seniority | null;
   /** The topics from which the model chooses what to practice. */
   readonly topics: readonly Pick<DistributedSystemsTopic, 'topicId' | 'title'>[];
 }
 
-export const LEVEL_NAMES: Readonly<Record<Level, string>> = {
+export const LEVEL_NAMES: Readonly<Record<Seniority, string>> = {
   mid: 'mid-level',
   senior: 'senior',
   principal: 'principal',

@@ -1,7 +1,7 @@
 /** The state of an interview, which is stored, and its context, which isn't. */
 import * as v from 'valibot';
 import type { PosedQuestion } from '../../shared/contract/interview/any-question.ts';
-import { StoredVerdict, Level } from '../../shared/contract/course/questions.ts';
+import { StoredVerdict, Seniority } from '../../shared/contract/course/questions.ts';
 import type { Dive } from '../pack/deep-dives/dive.ts';
 import type { DesignDrill } from '../pack/design-drills/drill.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
@@ -18,7 +18,7 @@ import { Conversation } from './talk/conversation.ts';
 export const VERSION = 6;
 
 /** The stored state of an interview. Only `migrate` knows the earlier formats. */
-export const State = v.object({
+export const StoredInterview = v.object({
   version: v.literal(VERSION),
   /** The steps that are left. The first one is the phase, and the last one never ends. */
   steps: v.pipe(v.array(InterviewStep), v.nonEmpty()),
@@ -34,13 +34,16 @@ export const State = v.object({
   /** The rows of the comparison that the candidate has marked, in that order. */
   compared: v.optional(v.array(MarkedRow)),
   /** The level that the learner was preparing for when it ended. */
-  level: v.optional(Level),
+  level: v.optional(Seniority),
   /** The frozen verdict of an interview that an earlier version has ended. */
   decision: v.optional(StoredVerdict),
 });
-export type State = v.InferOutput<typeof State>;
+export type StoredInterview = v.InferOutput<typeof StoredInterview>;
 
-export const INITIAL_STATE: State = v.parse(State, { version: VERSION, steps: [{ kind: 'choosing' }] });
+export const INITIAL_STATE: StoredInterview = v.parse(StoredInterview, {
+  version: VERSION,
+  steps: [{ kind: 'choosing' }],
+});
 
 /** What an interview is about. */
 export interface InterviewSet {
@@ -62,11 +65,11 @@ export interface InterviewSet {
 }
 
 /** All that an interview knows of the world around it. */
-export interface Context {
+export interface InterviewContext {
   readonly set: InterviewSet;
   readonly now: number;
   /** The level that the learner is preparing for. */
-  readonly level: Level;
+  readonly level: Seniority;
   /** Whether a language model is available. */
   readonly hasModel: boolean;
   /** After how many requests a conversation asks whether to go on, if not the default. */

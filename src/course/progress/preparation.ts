@@ -3,12 +3,12 @@
  * unknown items but drop unknown fields. Only this file knows that encoding: all other code reads a `Preparation`.
  */
 import * as v from 'valibot';
-import { Level } from '../../shared/contract/course/questions.ts';
+import { Seniority } from '../../shared/contract/course/questions.ts';
 import type { RoundKind } from '../pack/model.ts';
 import { idOf, interviewSetAt, type ItemKey, type Progress } from './progress.ts';
 
 export interface InterviewGoal {
-  readonly level: Level;
+  readonly level: Seniority;
   /** The kinds of rounds in the learner's interview loop. There is always at least one. */
   readonly rounds: readonly RoundKind[];
   /** The company that the learner interviews at. It is empty unless a pack has topics for that company. */
@@ -82,7 +82,7 @@ export function dailyMinutes(progress: Progress): number | undefined {
 function parseGoal(encoded: string): InterviewGoal {
   const [level, names = '', ...company] = encoded.split('/');
   const rounds = ROUNDS.filter((round) => names.split('+').includes(round));
-  return v.is(Level, level) && rounds.length > 0 ? { level, rounds, company: company.join('/') } : DEFAULT_GOAL;
+  return v.is(Seniority, level) && rounds.length > 0 ? { level, rounds, company: company.join('/') } : DEFAULT_GOAL;
 }
 
 export function withGoal(progress: Progress, { level, rounds, company }: InterviewGoal, now: number): Progress {

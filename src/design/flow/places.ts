@@ -19,7 +19,7 @@ export interface Place {
   readonly note?: string;
 }
 
-export interface Places {
+export interface FlowPlaces {
   /** Where the tables are. `isStated` is true if the statements name the box. */
   readonly tables: Place & { readonly isStated: boolean };
   readonly blocks: readonly (Place & { readonly name: string })[];
@@ -29,7 +29,7 @@ export interface Places {
 
 const QUEUED = 'Behind a queue, a retry is a redelivery, and "return" gives the outcome that the client learns later.';
 
-export function findPlaces(text: string, boxes: Boxes, effect: IntendedEffect): Places {
+export function findPlaces(text: string, boxes: Boxes, effect: IntendedEffect): FlowPlaces {
   const block = findFlowBlocks(text)[0] ?? NO_BLOCK;
   const { assembly } = compileBlock(block, boxes, effect);
   const ids = boxes.all.map(({ id }) => id);

@@ -123,7 +123,7 @@ export type SettingName = keyof Settings;
 /** Durations are in microseconds, bandwidths in bytes a second, and shares between 0 and 1. A number may be `Infinity` if `most` is. */
 export type SettingUnit = 'count' | 'rate' | 'duration' | 'share' | 'bytes' | 'bandwidth' | 'switch';
 
-export interface Setting {
+export interface SettingDefinition {
   readonly label: string;
   readonly unit: SettingUnit;
   /** What a box has if its kind doesn't use the setting. */
@@ -134,7 +134,7 @@ export interface Setting {
 
 const HOUR: Micros = 3_600_000_000;
 
-export const SETTINGS: Readonly<Record<SettingName, Setting>> = {
+export const SETTINGS: Readonly<Record<SettingName, SettingDefinition>> = {
   rate: { label: 'Requests a second', unit: 'rate', neutral: 0, least: 0, most: 1_000_000 },
   keys: { label: 'Keys', unit: 'count', neutral: 1, least: 1, most: 1e12 },
   hotKey: share('Share of the hottest key', 0),
@@ -207,18 +207,18 @@ export const CALL_SETTINGS = [
   'size',
 ] as const satisfies readonly (keyof CallSettings)[];
 
-function duration(label: string, neutral: Micros): Setting {
+function duration(label: string, neutral: Micros): SettingDefinition {
   return { label, unit: 'duration', neutral, least: 0, most: HOUR };
 }
 
-function share(label: string, neutral: number): Setting {
+function share(label: string, neutral: number): SettingDefinition {
   return { label, unit: 'share', neutral, least: 0, most: 1 };
 }
 
-function limit(label: string, least: number): Setting {
+function limit(label: string, least: number): SettingDefinition {
   return { label, unit: 'count', neutral: Infinity, least, most: Infinity };
 }
 
-function toggle(label: string): Setting {
+function toggle(label: string): SettingDefinition {
   return { label, unit: 'switch', neutral: false, least: 0, most: 1 };
 }

@@ -1,7 +1,7 @@
 /** A small scenario with a change and a flow, and an interview about it without an editor. */
 import { Interview } from '../../../src/course/interview/interview.ts';
 import { step } from '../../../src/course/interview/reducer.ts';
-import { INITIAL_STATE, type Context } from '../../../src/course/interview/state.ts';
+import { INITIAL_STATE, type InterviewContext } from '../../../src/course/interview/state.ts';
 import { viewOfInterview } from '../../../src/course/interview/view.ts';
 import { packOf } from '../pack/loaded.ts';
 import { load, SAMPLE } from '../pack/packs.ts';
@@ -29,10 +29,10 @@ const SCENARIO = `questions:
 export const DESIGN = 'flowchart LR\n  users --> api[Booking service x4] --> db[(PostgreSQL)]';
 export const TEXT = 'Sell each seat once, with a conditional update.';
 
-export const boxOffice = (): Promise<Context> => contextFor(SCENARIO, 'seats');
+export const boxOffice = (): Promise<InterviewContext> => contextFor(SCENARIO, 'seats');
 
 /** @param id the id under which the interview keeps the answer */
-export async function contextFor(yaml: string, questionId: string, id = questionId): Promise<Context> {
+export async function contextFor(yaml: string, questionId: string, id = questionId): Promise<InterviewContext> {
   const { modules } = packOf(await load({ ...SAMPLE, 'topics/order/questions.yaml': yaml }));
   const topic = modules.flatMap(({ topics }) => topics).find(({ topicId }) => topicId === 'order');
   const questions = [{ id, topic, question: topic.questions.find((each) => each.questionId === questionId) }];
@@ -51,7 +51,7 @@ export async function contextFor(yaml: string, questionId: string, id = question
 }
 
 /** Opens an interview. It fails if an event changes the state that it was given. */
-export function open(context: Context, state = INITIAL_STATE) {
+export function open(context: InterviewContext, state = INITIAL_STATE) {
   const effects = [];
   const send = (event): void => {
     const before = JSON.stringify(state);

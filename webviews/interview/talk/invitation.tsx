@@ -1,6 +1,6 @@
 /** Offers to take the interview as a conversation, and says what that sends and costs. */
 import type { InterviewContract } from '../../../src/shared/contract/interview/interview.ts';
-import type { Level } from '../../../src/shared/contract/course/questions.ts';
+import type { Seniority } from '../../../src/shared/contract/course/questions.ts';
 import { Button } from '../../kit/controls/button.tsx';
 import type { Panel } from '../../kit/panel/panel.tsx';
 import { answeringPart } from '../../questions/answering.ts';
@@ -8,7 +8,7 @@ import { ModelChoice } from '../../questions/model-choice.tsx';
 
 interface InvitationProps {
   readonly panel: Panel<InterviewContract>;
-  readonly onTalk: (interviewer: { model: string; level: Level }) => unknown;
+  readonly onTalk: (interviewer: { model: string; level: Seniority }) => unknown;
 }
 
 /** Takes the invitation's place in an editor that lends us no language model. */

@@ -1,5 +1,5 @@
 /** The paths that an operation can take through a learner's drawing, such as through either of two queues. */
-import type { Settings } from '../../../shared/contract/course/drill.ts';
+import type { DrawingSettings } from '../../../shared/contract/course/drill.ts';
 import type { ChallengeLayout } from '../../../design/checks/challenges/layout/layout.ts';
 import { chainTo, type Route } from '../../../design/checks/challenges/layout/routes.ts';
 import { holdsData } from '../../../design/drawing/model/model.ts';
@@ -11,7 +11,7 @@ const MAX_OPTIONS = 8;
 const MAX_WAYS = 500;
 
 /** Lists the operations that have a choice. */
-export function listPathChoices(layout: ChallengeLayout): Settings['paths'] {
+export function listPathChoices(layout: ChallengeLayout): DrawingSettings['paths'] {
   const tell = (way: Way): string => way.map((id) => layout.model.components.get(id)!.name).join(' → ');
   return layout.routes.flatMap((route) => {
     const goal = layout.targets.get(route.traffic.reaches.at(-1)!);

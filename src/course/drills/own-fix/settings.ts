@@ -1,5 +1,5 @@
 /** The controls with which a learner changes a drill's design, besides drawing. */
-import type { Settings } from '../../../shared/contract/course/drill.ts';
+import type { DrawingSettings } from '../../../shared/contract/course/drill.ts';
 import { Binding } from '../../../design/checks/challenges/binding/binding.ts';
 import type { RunChallenge } from '../../../design/checks/challenges/challenge.ts';
 import { buildTestFields } from '../../../design/checks/challenges/setup/fields.ts';
@@ -10,7 +10,11 @@ import { findCandidates } from './added-boxes.ts';
 import { listPathChoices } from './paths.ts';
 
 /** @param given the design that the learner began with */
-export function listSettings(challenge: RunChallenge, { text, approach }: DrillDesign, given?: DrillDesign): Settings {
+export function listSettings(
+  challenge: RunChallenge,
+  { text, approach }: DrillDesign,
+  given?: DrillDesign,
+): DrawingSettings {
   const binding = new Binding({ text, challenge, variant: 0, approach });
   const original = given ? new Binding({ ...given, challenge, variant: 0 }) : binding;
   const { questions, mechanisms, givens } = setUpChallenge(binding.input);

@@ -3,7 +3,7 @@ import type { Dive } from '../../pack/deep-dives/dive.ts';
 import type { Claims } from '../deep-dives/claims.ts';
 import { roundsOf } from '../deep-dives/history.ts';
 import type { Mistakes } from '../mistakes.ts';
-import { challengeOfDive, type ChallengeRecord, type DiveChallenge, type Heading } from './record.ts';
+import { challengeOfDive, type ChallengeRecord, type DiveChallenge, type ChallengeHeading } from './record.ts';
 import type { ChallengeTrial } from './trials.ts';
 import type { WalkthroughQuestions } from './walk.ts';
 
@@ -31,7 +31,7 @@ export interface Agenda extends WalkthroughQuestions {
  * The challenges that are still to come, in order.
  * @param asked the challenges that have begun
  */
-export function challengesAfter(agenda: Agenda, asked: readonly Pick<Heading, 'id' | 'kind'>[]): Planned[] {
+export function challengesAfter(agenda: Agenda, asked: readonly Pick<ChallengeHeading, 'id' | 'kind'>[]): Planned[] {
   const { challenges, room } = agenda;
   const planned = challenges.slice(0, room.challenges).filter(({ id }) => !asked.some((each) => each.id === id));
   const taken = [...asked, ...planned];

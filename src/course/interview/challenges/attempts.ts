@@ -16,7 +16,7 @@ import {
 } from '../../../shared/contract/design/challenge.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { describeOwnFix } from './own-fix.ts';
-import { headingOf, isOnlyFailover, unsafeOf, type ChallengeRecord, type Heading } from './record.ts';
+import { headingOf, isOnlyFailover, unsafeOf, type ChallengeRecord, type ChallengeHeading } from './record.ts';
 import type { ChallengeTrial } from './trials.ts';
 import { withMove } from './walk.ts';
 
@@ -119,7 +119,7 @@ export function finishRun({ running, ...state }: TrialState, result: TrialResult
 }
 
 export function recordOfTrial(
-  trial: Heading &
+  trial: ChallengeHeading &
     Pick<ChallengeTrial, 'fix' | 'hint' | 'arithmeticOf' | 'isMiscalculated' | 'choicesIn'> &
     Partial<Pick<ChallengeTrial, 'setUp'>>,
   state: TrialState,

@@ -8,7 +8,7 @@ import { asQuestion, assignJobs, listOtherPaths, type AskedForChallenges } from 
 import { idOfPathQuestion } from '../../../design/checks/paths/operations.ts';
 import type { JobAssignment } from '../../../design/checks/paths/walkthrough.ts';
 import { readModel } from '../../../design/drawing/model/read-model.ts';
-import type { WalkthroughFlaw, Job, Walked } from './walked.ts';
+import type { WalkthroughFlaw, WalkedJob, Walked } from './walked.ts';
 
 export interface JobsCheck {
   readonly check: PathsCheck;
@@ -47,7 +47,7 @@ export function judgeJobs(
   };
 }
 
-function recordJob(assignment: JobAssignment, findings: readonly Finding[]): Job {
+function recordJob(assignment: JobAssignment, findings: readonly Finding[]): WalkedJob {
   const { id, does, remedy, topic } = assignment.responsibility;
   const own = findings.filter((finding) => finding.id === `${finding.kind} ${id}`);
   const doubt = own.find(isUnchecked);
@@ -57,7 +57,12 @@ function recordJob(assignment: JobAssignment, findings: readonly Finding[]): Job
   return { id, does, standing, box, boxId, ...unfit, remedy, followUp: doubt?.followUp, topic };
 }
 
-function standingOf({ responsibility, question: { answer }, component, isUnusual }: JobAssignment): Job['standing'] {
+function standingOf({
+  responsibility,
+  question: { answer },
+  component,
+  isUnusual,
+}: JobAssignment): WalkedJob['standing'] {
   if (!answer) return 'open';
   if (!component || isUnusual) return 'missing';
   return answer.source === 'drawing' || responsibility.evident.includes(component.role) ? 'drawn' : 'claimed';
@@ -65,7 +70,7 @@ function standingOf({ responsibility, question: { answer }, component, isUnusual
 
 function recordFlaw(
   { id, kind, headline, statement, followUp, remedy, boxes: [boxId] }: Finding,
-  jobs: readonly Job[],
+  jobs: readonly WalkedJob[],
 ): WalkthroughFlaw {
   const job = jobs.find((each) => ['gap', 'volatile', 'unfit'].some((prefix) => id === `${prefix} ${each.id}`))?.id;
   return {
@@ -85,8 +90,8 @@ function recordFlaw(
  * fixes, so they can clear a finding but never add one.
  */
 export function afterFixes(walked: Walked, last: Walked): Walked {
-  const isDoubted = ({ standing }: Job): boolean => standing !== 'drawn' && standing !== 'claimed';
-  const isKnown = ({ id, standing }: Job): boolean =>
+  const isDoubted = ({ standing }: WalkedJob): boolean => standing !== 'drawn' && standing !== 'claimed';
+  const isKnown = ({ id, standing }: WalkedJob): boolean =>
     walked.jobs.some((job) => job.id === id && job.standing === standing);
   return {
     jobs: last.jobs.filter((job) => !isDoubted(job) || isKnown(job)),

@@ -94,14 +94,14 @@ export const ChallengeRecord = v.object({
 export type ChallengeRecord = v.InferOutput<typeof ChallengeRecord>;
 
 /** What names a challenge of any kind. */
-export type Heading = Readonly<Pick<ChallengeRecord, 'id' | 'kind' | 'title' | 'subject'>>;
+export type ChallengeHeading = Readonly<Pick<ChallengeRecord, 'id' | 'kind' | 'title' | 'subject'>>;
 
-export function headingOf({ id, kind, title, subject }: Heading): Heading {
+export function headingOf({ id, kind, title, subject }: ChallengeHeading): ChallengeHeading {
   return { id, kind, title, subject };
 }
 
 /** A deep dive as a challenge. `dive` is the id of one of the scenario's. */
-export interface DiveChallenge extends Heading {
+export interface DiveChallenge extends ChallengeHeading {
   readonly kind: 'dive';
   readonly dive: string;
   readonly defining: boolean;
@@ -117,7 +117,7 @@ const HOW_FOUND: Readonly<Partial<Record<NonNullable<DiveOutcome['found']>, stri
   'with help': 'You came to a sound approach with a hint, an explanation or the list. ',
 };
 
-export function recordOfDive(heading: Heading, dive: DiveOutcome, variant: number): ChallengeRecord {
+export function recordOfDive(heading: ChallengeHeading, dive: DiveOutcome, variant: number): ChallengeRecord {
   const { answers, mistake, found } = dive;
   const unaided = answers.filter(({ result }) => result === 'unaided').length;
   const fact = `${(found && HOW_FOUND[found]) ?? ''}Follow-ups answered without help: ${unaided} of ${answers.length}.`;

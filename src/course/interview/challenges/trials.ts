@@ -13,7 +13,7 @@ import { setUpRace } from '../../../design/checks/challenges/race/placement.ts';
 import type { Race } from '../../../design/checks/challenges/race/race.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import type { Check, CheckResult, Submission } from '../../../design/checks/check.ts';
-import type { Heading } from './record.ts';
+import type { ChallengeHeading } from './record.ts';
 import { failureOfRace } from './verdict.ts';
 
 export interface TrialInput {
@@ -25,7 +25,7 @@ export interface TrialInput {
 export type TrialPool = Pick<WorkerPool, 'assess'>;
 export type PlayedTrial = TrialResult & { readonly playback?: Playback };
 
-export interface ChallengeTrial extends Heading {
+export interface ChallengeTrial extends ChallengeHeading {
   readonly kind: Exclude<TrialView['kind'], 'walk'>;
   readonly defining: boolean;
   /** How many sets of numbers the trial has. */

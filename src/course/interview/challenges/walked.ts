@@ -1,7 +1,7 @@
 /** The stored result of a walk-through. Home and the plan read it, so it imports nothing that assesses a design. */
 import * as v from 'valibot';
 
-const Job = v.object({
+const WalkedJob = v.object({
   id: v.string(),
   /** A phrase that completes "Which box …?" */
   does: v.string(),
@@ -21,7 +21,7 @@ const Job = v.object({
   followUp: v.optional(v.string()),
   topic: v.optional(v.string()),
 });
-export type Job = v.InferOutput<typeof Job>;
+export type WalkedJob = v.InferOutput<typeof WalkedJob>;
 
 const WalkthroughFlaw = v.object({
   id: v.string(),
@@ -40,5 +40,5 @@ const WalkthroughFlaw = v.object({
 export type WalkthroughFlaw = v.InferOutput<typeof WalkthroughFlaw>;
 
 /** What a walk-through has shown. It is complete in itself, so a stored review stays as it was when the pack changes. */
-export const Walked = v.object({ jobs: v.array(Job), flaws: v.array(WalkthroughFlaw) });
+export const Walked = v.object({ jobs: v.array(WalkedJob), flaws: v.array(WalkthroughFlaw) });
 export type Walked = v.InferOutput<typeof Walked>;

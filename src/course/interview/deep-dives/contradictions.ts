@@ -3,7 +3,7 @@ import type { Role } from '../../../shared/contract/design/conditions.ts';
 import type { Contradiction } from '../../../shared/contract/interview/dives.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { spokenNumber } from '../../pack/deep-dives/blanks.ts';
-import type { Approach, Dive } from '../../pack/deep-dives/dive.ts';
+import type { DiveApproach, Dive } from '../../pack/deep-dives/dive.ts';
 import type { Claims } from './claims.ts';
 import { approachOf, type DiveState } from './state.ts';
 
@@ -15,7 +15,7 @@ export function lacks({ roles }: Claims, wanted: readonly Role[]): boolean {
   return roles !== undefined && wanted.length > 0 && !wanted.some((role) => roles.includes(role));
 }
 
-export function againstDrawing({ needs }: Approach, claims: Claims): Contradiction | undefined {
+export function againstDrawing({ needs }: DiveApproach, claims: Claims): Contradiction | undefined {
   if (!lacks(claims, needs)) return undefined;
   const boxes = listed(needs, 'or').replace('cdn', 'CDN');
   const text = `I see no ${boxes} in your design. Show me where it goes.`;
@@ -24,7 +24,7 @@ export function againstDrawing({ needs }: Approach, claims: Claims): Contradicti
 
 export function againstEarlier(
   dive: Dive,
-  approach: Approach,
+  approach: DiveApproach,
   dives: readonly Dive[],
   earlier: readonly DiveState[],
 ): Contradiction | undefined {

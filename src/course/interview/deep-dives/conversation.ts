@@ -4,7 +4,7 @@
  */
 import type { DiveMove } from '../../../shared/contract/interview/dives.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { Approach, Dive } from '../../pack/deep-dives/dive.ts';
+import type { DiveApproach, Dive } from '../../pack/deep-dives/dive.ts';
 import type { Claims } from './claims.ts';
 import { againstDrawing, againstEarlier, againstEstimates } from './contradictions.ts';
 import { checkedMove } from './moves.ts';
@@ -88,7 +88,7 @@ export function answerDive(dive: Dive, state: DiveState, made: DiveMove, context
 }
 
 /** Follows up on the approach that the candidate has described, or on its flaw. */
-function withApproach(dive: Dive, approach: Approach, before: DiveState, context: DiveContext): DiveState {
+function withApproach(dive: Dive, approach: DiveApproach, before: DiveState, context: DiveContext): DiveState {
   const state = raiseObjection({ ...before, markedBy: 'self' });
   if (approach.unfit !== undefined) return afterWeakApproach(dive, approach, state, context.claims);
   const conflict = againstEarlier(dive, approach, context.dives, context.earlier);
@@ -155,7 +155,7 @@ function afterPicking(dive: Dive, state: DiveState, id: string, context: DiveCon
 /** The candidate gets one more try. */
 function afterWeakApproach(
   dive: Dive,
-  { id, unfit, exposedBy }: Approach,
+  { id, unfit, exposedBy }: DiveApproach,
   state: DiveState,
   claims: Claims,
 ): DiveState {

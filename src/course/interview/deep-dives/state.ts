@@ -8,7 +8,7 @@ import {
   type DiveStep,
 } from '../../../shared/contract/interview/dives.ts';
 import { shuffled } from '../../../shared/util/shuffle.ts';
-import { formerProbe, type Approach, type Dive, type Probe } from '../../pack/deep-dives/dive.ts';
+import { formerProbe, type DiveApproach, type Dive, type Probe } from '../../pack/deep-dives/dive.ts';
 
 export const DiveState = v.object({
   dive: v.string(),
@@ -61,7 +61,7 @@ export const WHICH_APPROACH = 'Which of these did you describe?';
 export const MADE_IT = { id: 'right', text: 'I said that' };
 export const MISSED_IT = { id: 'missed', text: 'I missed that' };
 
-export function approachOf(dive: Dive, state: DiveState): Approach | undefined {
+export function approachOf(dive: Dive, state: DiveState): DiveApproach | undefined {
   return dive.approaches.find(({ id }) => id === state.approach);
 }
 
@@ -71,7 +71,7 @@ export function probeOf(dive: Dive, state: DiveState): Probe | undefined {
 }
 
 /** Lists sound and weak approaches alike, in an order that gives nothing away. */
-export function approachesOf({ approaches }: Dive, { seed, dive }: DiveState): Approach[] {
+export function approachesOf({ approaches }: Dive, { seed, dive }: DiveState): DiveApproach[] {
   return shuffled(`${seed}/${dive}/`, approaches.length).map((index) => approaches[index]!);
 }
 

@@ -8,7 +8,7 @@ import { openTrial } from '../challenges/round.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
 import { Interview } from '../interview.ts';
 import { isWritten } from '../material.ts';
-import type { Context, State } from '../state.ts';
+import type { InterviewContext, StoredInterview } from '../state.ts';
 import { SPOKEN_STEPS } from '../steps.ts';
 import type { ConversationLine } from '../talk/conversation.ts';
 
@@ -26,7 +26,11 @@ export function withoutRequest(stored: unknown): unknown {
 }
 
 /** @param isTalking whether the conversation is still going on */
-export function withConversation(stored: State, isTalking: boolean, context: Context): State {
+export function withConversation(
+  stored: StoredInterview,
+  isTalking: boolean,
+  context: InterviewContext,
+): StoredInterview {
   // A deep dive had no lines while a language model looked for its approach, so it begins anew.
   const state =
     stored.open?.kind === 'dive' && stored.open.state.lines.length === 0 ? { ...stored, open: undefined } : stored;

@@ -3,14 +3,14 @@
  * points, and derived the verdict from them, so it takes their rules to show it as it was.
  */
 import * as v from 'valibot';
-import type { CheckedEstimate, Level } from '../../../shared/contract/course/questions.ts';
+import type { CheckedEstimate, Seniority } from '../../../shared/contract/course/questions.ts';
 import { GRADES } from '../../../shared/contract/interview/scorecard.ts';
 import type { ScoredPoint } from '../answers.ts';
 import type { Opinion } from '../review.ts';
 import type { StoredDecision } from './frozen.ts';
 
 interface Performance {
-  readonly level: Level;
+  readonly level: Seniority;
   readonly points: readonly ScoredPoint[];
   readonly estimates: readonly CheckedEstimate[];
   readonly miscalculations: readonly string[];
@@ -18,7 +18,7 @@ interface Performance {
 }
 
 /** The share of all points that each level took. */
-const SHARES: Readonly<Record<Level, number>> = { mid: 0.5, senior: 0.65, principal: 0.8 };
+const SHARES: Readonly<Record<Seniority, number>> = { mid: 0.5, senior: 0.65, principal: 0.8 };
 /** How many grades each kind of flaw took off the best one. */
 const COSTS = { loss: 3, damage: 2, overload: 2, anomaly: 1, outage: 1, untried: 1 } as const;
 

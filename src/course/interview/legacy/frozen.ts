@@ -1,6 +1,6 @@
 /** Puts the verdict and the scorecard that earlier versions stored into words, so that only this file knows their rules. */
 import * as v from 'valibot';
-import { Level, type StoredVerdict } from '../../../shared/contract/course/questions.ts';
+import { Seniority, type StoredVerdict } from '../../../shared/contract/course/questions.ts';
 import { Exercise, Grade, Observation } from '../../../shared/contract/interview/scorecard.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import { capitalized } from '../../../shared/util/text.ts';
@@ -18,7 +18,7 @@ const RatedArea = v.object({
 });
 
 export const StoredDecision = v.object({
-  level: Level,
+  level: Seniority,
   /** Without points or a scorecard, it is the best that was still possible. */
   grade: Grade,
   points: v.nullable(v.number()),

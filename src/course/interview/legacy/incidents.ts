@@ -1,6 +1,6 @@
 /** Through 0.9.0, a question of the candidate's own had incidents that were made from its drawing. */
 import { recordOfTrial } from '../challenges/attempts.ts';
-import type { Context, State } from '../state.ts';
+import type { InterviewContext, StoredInterview } from '../state.ts';
 
 const INCIDENTS: Readonly<Record<string, { title: string; subject: string }>> = {
   failover: { title: 'The database loses a node', subject: 'Failover' },
@@ -9,7 +9,7 @@ const INCIDENTS: Readonly<Record<string, { title: string; subject: string }>> = 
 };
 
 /** An incident that was under way keeps the results that it has, and the interview goes on at its deep dives. */
-export function withoutOpenIncident(state: State, { set }: Context): State {
+export function withoutOpenIncident(state: StoredInterview, { set }: InterviewContext): StoredInterview {
   const { open, challenges } = state;
   const incident = set.posed && open?.kind === 'trial' && INCIDENTS[open.id];
   if (!incident) return state;

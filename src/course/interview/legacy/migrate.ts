@@ -1,6 +1,6 @@
 /** Brings a stored interview of any released version into the current format. */
 import * as v from 'valibot';
-import { Level } from '../../../shared/contract/course/questions.ts';
+import { Seniority } from '../../../shared/contract/course/questions.ts';
 import { Stage } from '../../../shared/contract/interview/stages.ts';
 import { Probing, roundFrom, withoutOpenBoxes, Walkthroughs } from './round.ts';
 import { buildInterviewAgenda } from '../challenges/scenario.ts';
@@ -13,12 +13,12 @@ import { withPreselected } from './proposals.ts';
 import { Interview } from '../interview.ts';
 import { SavedReview } from '../model-review.ts';
 import { SavedStages } from '../stages/stages.ts';
-import { INITIAL_STATE, State, VERSION, type Context } from '../state.ts';
+import { INITIAL_STATE, StoredInterview, VERSION, type InterviewContext } from '../state.ts';
 import { stagedSteps, WRITTEN_STEPS, type InterviewStep } from '../steps.ts';
 
 /** The first versions with language models kept the verdict in the model's review. */
 const ModelDecision = v.object({
-  level: Level,
+  level: Seniority,
   hire: v.boolean(),
   points: v.number(),
   needed: v.number(),
@@ -41,7 +41,7 @@ const Results = v.looseObject({
 
 /** All formats through version 2. Each added fields. */
 const Earlier = v.object({
-  ...v.omit(State, ['steps', 'decision']).entries,
+  ...v.omit(StoredInterview, ['steps', 'decision']).entries,
   version: v.optional(v.literal(2)),
   decision: v.optional(StoredDecision),
   mode: v.optional(v.string()),
@@ -70,8 +70,8 @@ type Earlier = v.InferOutput<typeof Earlier>;
  * Freezes the review of a finished interview, and gives an unfinished one the steps that it has left.
  * @throws ValiError if it is damaged, or from a newer version
  */
-export function migrate(stored: unknown, context: Context): State {
-  if (v.is(v.object({ version: v.literal(VERSION) }), stored)) return v.parse(State, stored);
+export function migrate(stored: unknown, context: InterviewContext): StoredInterview {
+  if (v.is(v.object({ version: v.literal(VERSION) }), stored)) return v.parse(StoredInterview, stored);
   const state = v.is(OneStageMock, stored)
     ? withOtherStages(fromEarlier(withoutRequest(asGuided(stored)), context), context)
     : fromEarlier(withoutRequest(stored), context);
@@ -79,9 +79,9 @@ export function migrate(stored: unknown, context: Context): State {
 }
 
 /** Reads formats 3 to 5, apart from their conversation. */
-function withTodaysResults(stored: unknown): State {
+function withTodaysResults(stored: unknown): StoredInterview {
   const { decision, challenges, ...rest } = v.parse(Results, stored);
-  return v.parse(State, {
+  return v.parse(StoredInterview, {
     ...rest,
     version: VERSION,
     ...(decision && { decision: freeze(decision) }),
@@ -92,7 +92,7 @@ function withTodaysResults(stored: unknown): State {
   });
 }
 
-function fromEarlier(stored: unknown, context: Context): State {
+function fromEarlier(stored: unknown, context: InterviewContext): StoredInterview {
   if (v.is(v.looseObject({ version: v.picklist([4, 5]) }), stored)) {
     const state = withoutOpenIncident(withTodaysResults(stored), context);
     return withConversation(state, state.steps.length > 1 && !state.conversation?.isLeft, context);
@@ -104,9 +104,9 @@ function fromEarlier(stored: unknown, context: Context): State {
 }
 
 /** @returns the state, and whether its conversation is still going on */
-function fromSecond(old: Earlier, context: Context): [State, boolean] {
+function fromSecond(old: Earlier, context: InterviewContext): [StoredInterview, boolean] {
   const walkthroughs = old.deepDive ?? old.walkthroughs;
-  const written = v.parse(State, {
+  const written = v.parse(StoredInterview, {
     ...old,
     version: VERSION,
     steps: INITIAL_STATE.steps,
@@ -130,7 +130,7 @@ function fromSecond(old: Earlier, context: Context): [State, boolean] {
 }
 
 /** A walkthrough kept the candidate's fixes to itself. */
-function withFixes(answers: State['answers'], walkthroughs: Walkthroughs): State['answers'] {
+function withFixes(answers: StoredInterview['answers'], walkthroughs: Walkthroughs): StoredInterview['answers'] {
   const fixed = Object.entries(answers).map(([id, answer]) => {
     const design = walkthroughs[id]?.design;
     return [id, answer.kind === 'text' && design ? { ...answer, design } : answer] as const;
@@ -138,7 +138,7 @@ function withFixes(answers: State['answers'], walkthroughs: Walkthroughs): State
   return Object.fromEntries(fixed);
 }
 
-function migrateStages({ stages }: Earlier, { set, now }: Context): SavedStages | undefined {
+function migrateStages({ stages }: Earlier, { set, now }: InterviewContext): SavedStages | undefined {
   const { question } = set.questions[0]!;
   if (!stages || question.kind !== 'design') return undefined;
   const { format, isProbed, droppedTurns } = stages;

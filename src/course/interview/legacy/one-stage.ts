@@ -1,6 +1,6 @@
 /** Earlier versions offered a mock of a single stage. A stored one goes on as a guided round, which has the same feedback. */
 import * as v from 'valibot';
-import type { Context, State } from '../state.ts';
+import type { InterviewContext, StoredInterview } from '../state.ts';
 import { stagedSteps, type InterviewStep } from '../steps.ts';
 
 const GUIDED = { mode: 'guided', minutes: 35 } as const;
@@ -14,7 +14,7 @@ export function asGuided(stored: v.InferOutput<typeof OneStageMock>): unknown {
 }
 
 /** A stage that has ended shows its feedback first. Otherwise the round begins, and the page still has the drafts. */
-export function withOtherStages(state: State, { set }: Context): State {
+export function withOtherStages(state: StoredInterview, { set }: InterviewContext): StoredInterview {
   const { stages, conversation } = state;
   if (!stages || (conversation && !conversation.isLeft)) return state;
   const all = stagedSteps(GUIDED);

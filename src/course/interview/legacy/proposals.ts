@@ -8,10 +8,10 @@ import { affirms, splitIntoClauses } from '../../../design/drawing/model/mention
 import type { ChallengeRecord } from '../challenges/record.ts';
 import { estimatedIn } from '../challenges/scenario.ts';
 import { Interview } from '../interview.ts';
-import type { Context, State } from '../state.ts';
+import type { InterviewContext, StoredInterview } from '../state.ts';
 
 /** Writes the preselected options into the answers of each stored run. */
-export function withPreselected(state: State, context: Context): State {
+export function withPreselected(state: StoredInterview, context: InterviewContext): StoredInterview {
   const { scenario, stages } = new Interview(state, context);
   const planned = (scenario.question.kind === 'design' && scenario.question.challenges) || [];
   const complete = (record: ChallengeRecord): ChallengeRecord => {

@@ -8,7 +8,7 @@ import { askNext } from '../deep-dives/probes.ts';
 import { DiveState, probeOf, appendLine } from '../deep-dives/state.ts';
 import { challengeFor, type Agenda } from '../challenges/agenda.ts';
 import { recordOfTrial, startTrial, type TrialState } from '../challenges/attempts.ts';
-import { challengeOfDive, recordOfDive, type ChallengeRecord, type Heading } from '../challenges/record.ts';
+import { challengeOfDive, recordOfDive, type ChallengeRecord, type ChallengeHeading } from '../challenges/record.ts';
 import type { ChallengeRound } from '../challenges/round.ts';
 import type { TrialResult } from '../../../shared/contract/interview/challenge-step.ts';
 import { IMPLIED_RACE } from '../../pack/challenges/implied-race.ts';
@@ -112,7 +112,7 @@ function defensesIn(walkthroughs: Walkthroughs): string[] {
 }
 
 /** Only the first mistake and the last report were kept. */
-function trialOfFlow({ id }: Heading, { help, report, mistake }: Flow, text: string): TrialState {
+function trialOfFlow({ id }: ChallengeHeading, { help, report, mistake }: Flow, text: string): TrialState {
   const results = report ? [resultOfSearch(report)] : [];
   if (mistake !== undefined && mistake !== report?.summary)
     results.unshift({ outcome: 'broke', fact: mistake, notes: [], costs: [] });

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import type { Stage } from '../../../shared/contract/interview/stages.ts';
 import type { Failure } from '../../../shared/contract/design/verdict.ts';
 import { BUILT_IN_ID } from '../../pack/built-in.ts';
-import { Walked, type WalkthroughFlaw, type Job } from '../challenges/walked.ts';
+import { Walked, type WalkthroughFlaw, type WalkedJob } from '../challenges/walked.ts';
 import { EndedChallenge, failureOf } from './failure.ts';
 import { MarkedRow } from './marks.ts';
 import { isTest, outcomeOf } from './outcome.ts';
@@ -58,7 +58,7 @@ export type InterviewGap =
       readonly name: string;
       readonly unfit: string;
     }
-  | { readonly kind: 'unusual box' | 'open job'; readonly job: Job }
+  | { readonly kind: 'unusual box' | 'open job'; readonly job: WalkedJob }
   | { readonly kind: 'wrong estimates'; readonly count: number };
 
 /** @param state the state of a finished interview, as any release has stored it */
@@ -119,7 +119,7 @@ export function findGaps(record: MockRecord): InterviewGap[] {
   return gaps.length === 0 ? [] : [...gaps, ...unusual.filter(({ job }) => !job.isUnfit)];
 }
 
-function findJobOf({ job }: WalkthroughFlaw, { walked }: MockRecord): Job | undefined {
+function findJobOf({ job }: WalkthroughFlaw, { walked }: MockRecord): WalkedJob | undefined {
   return walked.jobs.find(({ id }) => id === job);
 }
 

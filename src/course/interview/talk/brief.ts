@@ -1,6 +1,6 @@
 /** What an interviewer knows about a design question. It has no passing solution of a test. */
 import { AS_DRAWN, tellGivens } from '../../../shared/contract/design/challenge.ts';
-import type { Level } from '../../../shared/contract/course/questions.ts';
+import type { Seniority } from '../../../shared/contract/course/questions.ts';
 import { setUpChallenge } from '../../../design/checks/challenges/setup/setup.ts';
 import type { Dive } from '../../pack/deep-dives/dive.ts';
 import type { WrittenQuestion } from '../material.ts';
@@ -11,7 +11,7 @@ import { listTests, type Test } from './test.ts';
 export interface BriefSource {
   readonly question: WrittenQuestion;
   readonly dives: readonly Dive[];
-  readonly level: Level;
+  readonly level: Seniority;
   /** Which set of its numbers each load or incident has. */
   readonly variantOf: (test: Test['check']) => number;
 }

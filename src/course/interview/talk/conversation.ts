@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { TrialResult } from '../../../shared/contract/interview/challenge-step.ts';
 import { Approach } from '../../../shared/contract/design/challenge.ts';
-import { Level, Quoted, Said } from '../../../shared/contract/course/questions.ts';
+import { Seniority, Quoted, Said } from '../../../shared/contract/course/questions.ts';
 import { ModelUsage } from '../../../shared/contract/interview/talk.ts';
 import { Situation } from './situation.ts';
 
@@ -95,7 +95,7 @@ const Feedback = v.object({
 
 export const Conversation = v.object({
   model: v.string(),
-  level: Level,
+  level: Seniority,
   said: v.array(ConversationLine),
   /** The drawing as of the candidate's last message. */
   board: v.optional(v.string(), ''),

@@ -1,5 +1,5 @@
 /** How a conversation begins, and how it ends: with the review, or as a written mock. */
-import type { Level } from '../../../shared/contract/course/questions.ts';
+import type { Seniority } from '../../../shared/contract/course/questions.ts';
 import type { Interview } from '../interview.ts';
 import { SPOKEN_STEPS, stagedSteps } from '../steps.ts';
 import { answerOf, turnsOf, type ConversationLine, type ConversationRun } from './conversation.ts';
@@ -7,7 +7,10 @@ import type { LinkedMock } from './linked.ts';
 import { mergeRecords, recordRuns } from './records.ts';
 
 /** The stages stay, because they have the format and the clock. The questions that were typed open the conversation. */
-export function beginConversation(interview: Interview, { model, level }: { model: string; level: Level }): Interview {
+export function beginConversation(
+  interview: Interview,
+  { model, level }: { model: string; level: Seniority },
+): Interview {
   const stages = interview.state.stages!;
   const said = stages.asked.flatMap(({ question, answer }): ConversationLine[] => [
     { from: 'candidate', text: question, sketch: '' },

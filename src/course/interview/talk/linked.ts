@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { Approach } from '../../../shared/contract/design/challenge.ts';
-import { Level } from '../../../shared/contract/course/questions.ts';
+import { Seniority } from '../../../shared/contract/course/questions.ts';
 import { Length } from '../../../shared/contract/interview/stages.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { TrialPool } from '../challenges/trials.ts';
@@ -34,7 +34,7 @@ const Time = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export const LinkedMock = v.object({
   scenario: ScenarioRef,
   format: v.object({ mode: v.picklist(['mock', 'guided']), minutes: Length }),
-  level: Level,
+  level: Seniority,
   /** When it began, which also identifies it, and how many milliseconds it took. */
   at: Time,
   took: Time,

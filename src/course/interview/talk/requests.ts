@@ -1,5 +1,5 @@
 /** The request for whatever a conversation awaits from its language model. It follows from the state and the guide. */
-import type { Level } from '../../../shared/contract/course/questions.ts';
+import type { Seniority } from '../../../shared/contract/course/questions.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import { isPracticed } from '../../practice/choose.ts';
 import { wrongNumbers } from '../arithmetic.ts';
@@ -62,7 +62,7 @@ export function* requestsFor(interview: Interview, awaited: Awaited, guide: stri
 }
 
 /** What the interviewer is told first. It stays the same throughout, so that a provider can cache it. */
-export function firstPrompt(interview: Interview, level: Level, guide: string, hasDives = true): string {
+export function firstPrompt(interview: Interview, level: Seniority, guide: string, hasDives = true): string {
   const { set, isGuided } = interview;
   // The stages of a written mock would cut the question to their format.
   const question = set.questions[0]!.question as WrittenQuestion;
@@ -78,7 +78,7 @@ export function firstPrompt(interview: Interview, level: Level, guide: string, h
   ].join('\n\n');
 }
 
-export function tellPosition(level: Level, isGuided: boolean): string {
+export function tellPosition(level: Seniority, isGuided: boolean): string {
   return `This is ${isGuided ? 'a guided' : 'a mock'} interview for a ${LEVEL_NAMES[level]} position.`;
 }
 

@@ -17,7 +17,7 @@ export interface Dive {
   readonly topic: string;
   readonly opening: string;
   readonly hint: string;
-  readonly approaches: readonly Approach[];
+  readonly approaches: readonly DiveApproach[];
   readonly references: DeepDiveTemplate['references'];
   /** The dive's numbers that the candidate has estimated earlier in the interview. */
   readonly estimates: readonly SharedEstimate[];
@@ -33,7 +33,7 @@ export interface Dive {
   readonly source: { readonly template: DeepDiveTemplate; readonly use: Use; readonly estimates: Estimates };
 }
 
-export interface Approach {
+export interface DiveApproach {
   readonly id: string;
   readonly name: string;
   readonly says: string;
@@ -138,7 +138,7 @@ export function filledDive(template: DeepDiveTemplate, use: Use, estimates: Esti
   const objections = new Map(Object.entries(use.unfit));
   const probeNamed = (id: string) => template.probes.filter((probe) => probe.id === id);
 
-  const approaches = template.approaches.map((approach): Approach => {
+  const approaches = template.approaches.map((approach): DiveApproach => {
     const unfit = filled(objections.get(approach.id) ?? approach.unfit);
     return {
       id: approach.id,

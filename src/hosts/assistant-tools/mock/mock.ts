@@ -3,7 +3,7 @@
  * outlast a restart of the server.
  */
 import * as v from 'valibot';
-import { Level } from '../../../shared/contract/course/questions.ts';
+import { Seniority } from '../../../shared/contract/course/questions.ts';
 import { counted } from '../../../shared/util/numbers.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { WrittenQuestion } from '../../../course/interview/material.ts';
@@ -54,7 +54,7 @@ export async function findMock(id: string, means: Means): Promise<Mock> {
   const [name = '', mode, minutes, level, at] = id.trim().split(':');
   const asked = findItem(name, await listDesignQuestions(means));
   const settings = { format: { mode, minutes: Number(minutes) }, at: Number(at) };
-  if (!asked || !v.is(Level, level) || !v.is(Settings, settings))
+  if (!asked || !v.is(Seniority, level) || !v.is(Settings, settings))
     throw new UserError(`There is no mock "${id}".`, 'Pass the whole id that dsim_start_mock gave.');
   return { asked, level, ...settings };
 }

@@ -1,6 +1,6 @@
 /** Lists the design questions, or starts a mock interview with the guide and the brief that our own interviewer gets. */
 import * as v from 'valibot';
-import { Level } from '../../../shared/contract/course/questions.ts';
+import { Seniority } from '../../../shared/contract/course/questions.ts';
 import { Length } from '../../../shared/contract/interview/stages.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { tellBrief } from '../../../course/interview/talk/brief.ts';
@@ -31,7 +31,7 @@ export const startMock = defineTool({
   description: `Starts a mock system design interview that you lead, and gives you the interviewer's guide and the question's brief. Use it for "Interview me on ticket booking" or "Give me a mock interview". Without "question", it lists the design questions. Call it once, before you ask anything, and follow its guide to the end of the interview.`,
   input: v.object({
     question: v.optional(v.pipe(v.string(), v.maxLength(200), v.description('An id, such as "ticket-booking".'))),
-    level: v.optional(v.pipe(Level, v.description('The position.')), 'senior'),
+    level: v.optional(v.pipe(Seniority, v.description('The position.')), 'senior'),
     minutes: v.optional(Length, 45),
     guided: v.optional(v.pipe(v.boolean(), v.description('Whether the user wants feedback as they go.'))),
   }),

@@ -19,8 +19,8 @@ const said = v.pipe(text, v.maxLength(MAX_SAID_LENGTH));
 export const DRILL_STEPS = ['predict', 'watch', 'fix', 'say'] as const;
 export type DrillStep = (typeof DRILL_STEPS)[number];
 
-const Outcome = v.picklist(['held', 'broke', 'unchecked']);
-export type Outcome = v.InferOutput<typeof Outcome>;
+const DrillOutcome = v.picklist(['held', 'broke', 'unchecked']);
+export type DrillOutcome = v.InferOutput<typeof DrillOutcome>;
 
 /** The given design, the learner's own, or an offered fix by its title. */
 export const DesignName = v.union([v.picklist(['given', 'own']), v.object({ fix: text })]);
@@ -29,7 +29,7 @@ export type DesignName = v.InferOutput<typeof DesignName>;
 const options = v.pipe(v.array(v.object({ id: text, label: text })), v.readonly());
 
 /** What the learner can state about their own drawing. */
-const Settings = v.object({
+const DrawingSettings = v.object({
   approach: Approach,
   fields: TestFields,
   /** What the run takes from the design, a sentence each. */
@@ -48,7 +48,7 @@ const Settings = v.object({
     v.object({ id: v.picklist(MECHANISM_IDS), label: text, where: text, boxes: options, unit: v.exactOptional(text) }),
   ),
 });
-export type Settings = v.InferOutput<typeof Settings>;
+export type DrawingSettings = v.InferOutput<typeof DrawingSettings>;
 
 const RunStage = v.object({
   kind: v.literal('run'),
@@ -61,7 +61,7 @@ const RunStage = v.object({
   /** What the run measured, and what it rests on. */
   basis: texts,
   /** The settings that the learner can edit. They are null unless the learner's own drawing is shown. */
-  settings: v.nullable(Settings),
+  settings: v.nullable(DrawingSettings),
 });
 export type RunStage = v.InferOutput<typeof RunStage>;
 
@@ -91,9 +91,9 @@ export const DrillState = v.object({
   runCount: index,
   prediction: v.nullable(v.object({ isRight: v.boolean(), text })),
   /** The sentence about the design that is shown. It is null until that design has been run. */
-  sentence: v.nullable(v.object({ outcome: Outcome, title: text, detail: text })),
+  sentence: v.nullable(v.object({ outcome: DrillOutcome, title: text, detail: text })),
   /** The offered fixes. They are null until the learner has proposed a fix, because they give the answer away. */
-  fixes: v.nullable(v.array(v.object({ title: text, result: v.nullable(v.object({ outcome: Outcome, text })) }))),
+  fixes: v.nullable(v.array(v.object({ title: text, result: v.nullable(v.object({ outcome: DrillOutcome, text })) }))),
   hasHeld: v.boolean(),
   /** The drill's conclusion. It is null until the learner has said what the fix costs. */
   ending: v.nullable(

@@ -156,8 +156,8 @@ export const Feedback = v.object({
 export type Feedback = v.InferOutput<typeof Feedback>;
 
 /** The position that a candidate applies for. */
-export const Level = v.picklist(['mid', 'senior', 'principal']);
-export type Level = v.InferOutput<typeof Level>;
+export const Seniority = v.picklist(['mid', 'senior', 'principal']);
+export type Seniority = v.InferOutput<typeof Seniority>;
 
 /** A language model's verdict on an answer, for one point of its rubric. */
 export const ReviewedPoint = v.object({
@@ -174,7 +174,7 @@ const Marks = v.array(v.nullable(v.boolean()));
 
 /** A verdict that is stored with its wording, because today's rules no longer give it. */
 export const StoredVerdict = v.object({
-  level: Level,
+  level: Seniority,
   grade: Grade,
   /** How many points were met, with half a point for those that were partly met. Null unless all were judged. */
   points: v.nullable(v.number()),
@@ -294,7 +294,7 @@ export type ComingBack = v.InferOutput<typeof ComingBack>;
 export const InterviewReview = v.object({
   isOver: v.boolean(),
   /** The position that the learner prepares for. */
-  level: Level,
+  level: Seniority,
   /** What was missing or wrong in each question to repeat. */
   missed: v.array(v.object({ question: index, lines: v.array(v.string()) })),
   /** Written answers that the learner still has to judge. */
@@ -356,11 +356,11 @@ export function answeringMethods<State extends v.GenericSchema>(state: State) {
     /** Copies the question, its rubric and the answer as a prompt for any assistant. */
     copy: { params: v.null(), result: v.null() },
     /** Sends the written answers to a language model for a review. */
-    read: { params: v.object({ model: v.string(), level: v.nullable(Level) }), result: state },
+    read: { params: v.object({ model: v.string(), level: v.nullable(Seniority) }), result: state },
     /** Stops the language model, whatever it is doing. */
     stop: { params: v.null(), result: state },
     /** The text that would be sent to a language model. */
-    preview: { params: v.object({ level: v.nullable(Level) }), result: v.string() },
+    preview: { params: v.object({ level: v.nullable(Seniority) }), result: v.string() },
     /** Opens the run behind a prediction, once it is made. */
     watch: { params: v.null(), result: v.null() },
     /** Makes a picture of the solution that is shown, which may take a run. */

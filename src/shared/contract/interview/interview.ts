@@ -7,7 +7,7 @@ import { DiveOutcome } from './dives.ts';
 import { Playback } from '../design/live.ts';
 import { afterTask, continueMethod } from '../course/next-step.ts';
 import type { PanelContract } from '../messaging/protocol.ts';
-import { answering, answeringMethods, InterviewReview, Level, ReaderState } from '../course/questions.ts';
+import { answering, answeringMethods, InterviewReview, Seniority, ReaderState } from '../course/questions.ts';
 import { Report } from './report.ts';
 import { Exercise } from './scorecard.ts';
 import { SolutionPicture } from '../design/solution-picture.ts';
@@ -16,7 +16,7 @@ import { ConversationState } from './talk.ts';
 
 const MAX_CHARACTERS_OF_A_QUESTION = 500;
 
-const Interviewer = v.object({ model: v.string(), level: Level });
+const Interviewer = v.object({ model: v.string(), level: Seniority });
 
 export const InterviewState = v.object({
   ...answering,

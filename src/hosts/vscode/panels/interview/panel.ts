@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { BLANK_QUESTION, type PosedQuestion } from '../../../../shared/contract/interview/any-question.ts';
 import type { InterviewContract, InterviewState } from '../../../../shared/contract/interview/interview.ts';
 import type { QuestionRow } from '../../../../shared/contract/course/question-list.ts';
-import { EditedField, type Level } from '../../../../shared/contract/course/questions.ts';
+import { EditedField, type Seniority } from '../../../../shared/contract/course/questions.ts';
 import { Format } from '../../../../shared/contract/interview/stages.ts';
 import { requirePrompt, sharedDives } from '../../../../course/interview/any-question.ts';
 import type { InterviewEvent } from '../../../../course/interview/events.ts';
@@ -295,7 +295,7 @@ class InterviewContent implements PanelContent<InterviewContract> {
 
   private async pose(
     typed: Pick<PosedQuestion, 'prompt' | 'dives' | 'minutes'>,
-    interviewer?: { model: string; level: Level },
+    interviewer?: { model: string; level: Seniority },
   ): Promise<void> {
     if (this.interview.hasBegun) return;
     const posed = { ...BLANK_QUESTION, ...typed };

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { recordMarkedAnswer } from '../../../../course/progress/open-answers.ts';
 import type { InterviewState } from '../../../../shared/contract/interview/interview.ts';
-import type { Level } from '../../../../shared/contract/course/questions.ts';
+import type { Seniority } from '../../../../shared/contract/course/questions.ts';
 import type { Asked } from '../../../../course/interview/answers.ts';
 import type { InterviewEffect, InterviewEvent } from '../../../../course/interview/events.ts';
 import { Interview } from '../../../../course/interview/interview.ts';
@@ -11,7 +11,12 @@ import { writtenInterview } from '../../../../course/interview/past.ts';
 import { step } from '../../../../course/interview/reducer.ts';
 import { reviewPrompt, type ReviewRequest } from '../../../../course/interview/review.ts';
 import { writtenIn } from '../../../../course/interview/situation.ts';
-import { INITIAL_STATE, type Context, type InterviewSet, type State } from '../../../../course/interview/state.ts';
+import {
+  INITIAL_STATE,
+  type InterviewContext,
+  type InterviewSet,
+  type StoredInterview,
+} from '../../../../course/interview/state.ts';
 import { summarizeInterview } from '../../../../course/interview/report/summary.ts';
 import { firstPrompt } from '../../../../course/interview/talk/requests.ts';
 import { viewOfInterview } from '../../../../course/interview/view.ts';
@@ -40,7 +45,7 @@ export class Session implements Disposable {
   private readonly set: InterviewSet;
   private readonly outcomes = new Map<string, readonly boolean[]>();
   private readonly levelListener: Disposable;
-  private state: State;
+  private state: StoredInterview;
 
   /** Call `open` next. @param changed called when something has changed by itself */
   constructor(services: InterviewServices, set: InterviewSet, changed: () => void, stored?: unknown) {
@@ -91,7 +96,7 @@ export class Session implements Disposable {
     });
   }
 
-  get saved(): State & { set: SavedSet; tryouts: SavedTryouts } {
+  get saved(): StoredInterview & { set: SavedSet; tryouts: SavedTryouts } {
     const { since, own, posed } = this.set;
     const questions = this.set.questions.map(({ topic: { packId, topicId }, question: { questionId } }) => ({
       packId,
@@ -133,14 +138,14 @@ export class Session implements Disposable {
   }
 
   /** What a language model would be sent now. */
-  async preview(level: Level | null): Promise<string> {
+  async preview(level: Seniority | null): Promise<string> {
     const { interview } = this;
     if (interview.phase.kind === 'review') return reviewPrompt(await this.request(level));
     return firstPrompt(interview, level ?? interview.level, await this.services.readGuide());
   }
 
   /** Has a language model review the interview. */
-  async read(model: string, level: Level | null): Promise<void> {
+  async read(model: string, level: Seniority | null): Promise<void> {
     if (this.interview.phase.kind === 'review')
       this.reader.read(model, await this.request(level), async (review) => {
         const practice = await practiceLater(this.services, review.practice);
@@ -158,7 +163,7 @@ export class Session implements Disposable {
       each.dispose();
   }
 
-  private get context(): Context {
+  private get context(): InterviewContext {
     const { vscode, progress, models } = this.services;
     const { level } = interviewGoal(progress.current);
     return {
@@ -194,7 +199,7 @@ export class Session implements Disposable {
     }
   }
 
-  private async request(level: Level | null): Promise<ReviewRequest> {
+  private async request(level: Seniority | null): Promise<ReviewRequest> {
     return { answers: writtenIn(this.interview), level, topics: await practicedTopics(this.services) };
   }
 }
