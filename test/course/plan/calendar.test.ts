@@ -113,6 +113,11 @@ describe('the calendar before an interview', () => {
     assert.deepEqual(calendar.on(1), [lesson(a, 5)]);
   });
 
+  it('has no coding round on the last day, when a gap that it shows could no longer be closed', () => {
+    const units = [lesson(a, 60), task('coding', 'c', 30, { items: [{ packId: 'core', topicId: 'a' }] })];
+    assert.deepEqual([fill(units, { count: 2 }), fill(units, { count: 3 })], ['a|', 'a|c|']);
+  });
+
   it('leaves out a lesson that could only come after its coding round', () => {
     const round = task('coding', 'c', 65, { items: [{ packId: 'core', topicId: 'a' }] });
     assert.equal(fill([round, lesson(a, 5), lesson(b, 5)]), 'c|b|||');
