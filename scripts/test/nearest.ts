@@ -6,6 +6,7 @@ import { countImportsBetween, dependsOn, listDefinitions, typeOf, usesHelper } f
 import { findPlayers, titlesOf } from './expected-output.ts';
 import { browserTests, nodeTests, opensBrowser, testFiles } from './files.ts';
 import { GUARDS } from './guards.ts';
+import { findHalf } from './halves.ts';
 import { isSweep } from './sweeps.ts';
 import { LONG_JOB_SECONDS, savedTimes } from './times.ts';
 
@@ -131,7 +132,8 @@ function isLong({ seconds }: Guard): boolean {
 
 function wholeFile(file: string): Guard {
   const usual = isSweep(file) || opensBrowser(file) ? SECONDS_OF.other : SECONDS_OF.unitTest;
-  return { name: file, file, seconds: times[file] ?? usual };
+  // A test is in the second half because it's long, so without a record it can't be assumed to fit.
+  return { name: file, file, seconds: times[file] ?? (findHalf(file) === 'gate' ? usual : Infinity) };
 }
 
 /** A part takes its share of its file's time, and as long as a unit test to load. */

@@ -6,7 +6,9 @@ import { mock } from 'node:test';
 import { findDependencies } from '../../scripts/test/dependencies.ts';
 import { opensBrowser, testFiles } from '../../scripts/test/files.ts';
 import { GUARDS } from '../../scripts/test/guards.ts';
+import { findHalf } from '../../scripts/test/halves.ts';
 import { findNearestTests, fitIntoBudget, matchName } from '../../scripts/test/nearest.ts';
+import { savedTimes } from '../../scripts/test/times.ts';
 import { Workers } from '../../scripts/test/workers.ts';
 
 /** Each name in braces has to match, and not just one of them. */
@@ -105,6 +107,14 @@ describe('the tests nearest to a file', () => {
       ),
       ['transcripts/first-failures/raft-log.txt'],
     ));
+
+  it('have no test of the second half whose time is unknown', () => {
+    const { chosen } = findNearestTests(['src', 'course/plan/calendar.ts'].join('/'));
+    assert.deepEqual(
+      chosen.filter(({ file }) => findHalf(file) === 'second-half' && !(file in savedTimes())),
+      [],
+    );
+  });
 
   it('are those that import it, outside of all modules', () =>
     assert.equal(chosenFor('scripts', 'test/schedule.ts')[0], 'tooling/schedule.test.ts'));
