@@ -7,7 +7,7 @@ import { usesAt, type MechanismEffect, type MechanismUse } from '../mechanisms/m
 import { MECHANISMS } from '../mechanisms/registry.ts';
 import { passes } from '../layout/routes.ts';
 
-/** The effect on a box, and on an operation there. Factors multiply, and the lowest limit decides what gets in. */
+/** The effect on a box, and on an operation there. Factors multiply, delays add up, and the lowest limit wins. */
 export function effectAt(
   layout: ChallengeLayout,
   uses: readonly MechanismUse[],
@@ -27,7 +27,10 @@ export function effectAt(
   const total = usesAt(uses, box, stop?.caller?.box).reduce<MechanismEffect>((sum, { mechanism, value }) => {
     const effect = MECHANISMS[mechanism].effect?.(value, operation);
     const admits = Math.min(sum.admits ?? Infinity, effect?.admits ?? Infinity);
-    return { ...sum, ...effect, work: (sum.work ?? 1) * (effect?.work ?? 1), ...(admits < Infinity && { admits }) };
+    const work = (sum.work ?? 1) * (effect?.work ?? 1);
+    const delay = (sum.delay ?? 0) + (effect?.delay ?? 0);
+    const delayName = [sum.delayName, effect?.delayName].filter(Boolean).join(' and the ');
+    return { ...sum, ...effect, work, ...(delay > 0 && { delay, delayName }), ...(admits < Infinity && { admits }) };
   }, {});
   const copies = layout.copiesIn(box);
   return copies > 1 ? { ...total, keys: (total.keys ?? 1) * copies } : total;

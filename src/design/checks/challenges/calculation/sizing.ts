@@ -54,9 +54,9 @@ function judgeFleet(binding: Binding, box: Component, share: number): Sizing {
   if (servers <= GENEROUS * needed)
     return { verdict: 'sound', fact: `${seen}, which leaves room to lose one of three zones.` };
   const fact = `${seen}. That's about ${about(Math.round(servers / needed))} times what the load needs.`;
-  // Batches are only full under load, so it's prudent not to count on them.
-  const unbatched = Math.ceil(busy / Math.min(1, binding.effectAt(box).work ?? 1));
-  if (servers >= OVERSIZED * unbatched) return { verdict: 'oversized', fact };
+  // Sizing without a mechanism's savings is prudent, because a batch, for example, is only full under load.
+  const withoutSavings = Math.ceil(busy / Math.min(1, binding.effectAt(box).work ?? 1));
+  if (servers >= OVERSIZED * withoutSavings) return { verdict: 'oversized', fact };
   const answer = `The load needs ${formatNumber(needed)}, and ${formatNumber(safe)} can lose a zone. Name what the rest is for, such as growth or an uncertain forecast, or give it back.`;
   return { verdict: 'generous', fact, followUp: { ask: 'How do you justify the bill?', answer } };
 }

@@ -8,7 +8,7 @@ export const BATCH: Mechanism = {
   unit: 'requests in one call',
   cost: 'Requests wait for their batch, and a crash affects all of them.',
   // The first request of a batch waits for all the others.
-  effect: (size, { rate }) => ({ work: 1 / size, delay: (size - 1) / rate }),
+  effect: (size, { rate }) => ({ work: 1 / size, delay: (size - 1) / rate, delayName: 'wait for a full batch' }),
   most: (layout, box) => layout.allowedAt(box).batch ?? 0,
   words: ['batch', 'batches', 'batched'],
   isCredited: () => true,

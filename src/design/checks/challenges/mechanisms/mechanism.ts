@@ -13,9 +13,12 @@ export interface Mechanism {
   /** The label of the list of its boxes, such as "At". In lower case, it's also the default `preposition`. */
   readonly where: string;
   readonly preposition?: string;
-  /** A target box, the calls to one, any box on a path, or only those that run the candidate's code. */
+  /**
+   * Where it can be applied: at a target, which is a box that the challenge's load or fault is aimed at, on the calls to
+   * one, at any box on a path, or only at those that run the candidate's code.
+   */
   readonly place: 'target' | 'call' | 'path' | 'code';
-  /** The unit of the mechanism's number, if it has a number. `unitAt` can narrow it for one box. */
+  /** The unit of the mechanism's number, if it has one. Typed numbers are rounded. `unitAt` can narrow it for a box. */
   readonly unit?: string;
   unitAt?(box: Component): string | undefined;
   /** Its drawback, as a sentence in the result. */
@@ -27,7 +30,10 @@ export interface Mechanism {
   readonly setting?: SettingName;
   /** Whether the mechanism switches that setting off, as non-blocking I/O does with `blocking`. */
   readonly isInverse?: boolean;
-  /** Whether only the whiteboard's run takes that setting, because a challenge has its `effect` instead. */
+  /**
+   * Whether a challenge leaves that setting out of its run, because `effect` already accounts for it. For example, a
+   * challenge turns a number of servers into the capacity that they have together.
+   */
   readonly isOnlyDrawn?: boolean;
   effect?(value: number, operation: OperationAtBox): MechanismEffect;
   /** What its number caps: the requests a second, the calls in flight, or the time of a call. */
@@ -49,7 +55,10 @@ export interface Mechanism {
 
   /** Why it can't act at a box, so that it isn't offered there. */
   misplacement?(layout: ChallengeLayout, box: Component): Misplacement | false;
-  /** The largest number that applies at a box, or 0 if the run leaves it out. By default, any number does. */
+  /**
+   * The largest number that applies at a box, or 0 if the run leaves it out. By default, any number does, so a mechanism
+   * that reduces work needs this, or else a huge number would pass every load.
+   */
   most?(layout: ChallengeLayout, box: Component): number;
   /** Why `most` is 0. By default, the challenge's author says why. */
   excuse?(layout: ChallengeLayout, box: Component): string | false;
@@ -58,19 +67,28 @@ export interface Mechanism {
 
   // How a drawing says it.
 
-  /** The words with which a label names it, even without a number. */
+  /**
+   * The words with which a label names it, unless it negates them. "batches of 20" also gives the number, whereas for
+   * "batched" we ask. In "x4", the number counts servers.
+   */
   readonly words?: readonly string[];
   /** The labels that can name it for a box. By default, those of the box, of arrows to it, and of a target's callers. */
   labelsAt?(labels: NearbyLabels): readonly string[];
-  /** Whether a box's setting means this mechanism. By default, it does. */
+  /** Whether a box's setting means this mechanism, as it does by default. A provider's rate limit is only its quota. */
   isStatedAt?(box: Component): boolean;
   /** Whether the drawing shows it in another way than by a setting or by those labels. */
   isImpliedAt?(layout: ChallengeLayout, box: Component): boolean;
   /** The number that a drawn one stands for. By default, it's the same. */
   valueOfDrawn?(layout: ChallengeLayout, drawn: MechanismUse): number;
-  /** Whether what a drawing says of it is about this challenge. By default, it is. */
+  /**
+   * Whether what a drawing says of it is about this challenge, as it is by default. For example, a timeout on calls to a
+   * box that has nothing to do with the incident isn't.
+   */
   isMeant?(layout: ChallengeLayout, drawn: MechanismUse): boolean;
-  /** Whether people only draw it as the fix, so that they have to hear why it can't act where they drew it. */
+  /**
+   * Whether a candidate who draws it means it as the fix, as with a bulkhead, and unlike a routine timeout. If it can't
+   * act where it's drawn, the result then says why.
+   */
   readonly isDrawnAsFix?: boolean;
 
   // What we ask the candidate.
@@ -124,8 +142,10 @@ export interface MechanismEffect {
   readonly keys?: number;
   /** A factor for the work that a request causes, such as 0.05 for batches of 20. */
   readonly work?: number;
-  /** Seconds that a request waits in front of the box. */
+  /** Seconds that a request waits in front of the box. The delays of several mechanisms add up. */
   readonly delay?: number;
+  /** What a result calls that delay, such as "wait for a full batch". */
+  readonly delayName?: string;
   /** Whether the box answers from its own memory. */
   readonly keepsCopy?: boolean;
   /** The requests a second that get in while users wait. The others are rejected. */

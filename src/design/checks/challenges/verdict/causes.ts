@@ -219,9 +219,9 @@ function delaysOn(binding: Binding, { traffic, stops }: Route): readonly Cause[]
     ...[traffic.goals.p99, traffic.goals.done].map((goal) => binding.numbers.of(goal ?? Infinity)),
   );
   return stops.flatMap(({ box }) => {
-    const { delay = 0, spread = 0 } = binding.effectAt(box, traffic);
+    const { delay = 0, delayName = 'delay', spread = 0 } = binding.effectAt(box, traffic);
     const jitter = traffic.seconds === undefined ? 0 : spread;
-    const [wait, what] = jitter > delay ? [jitter, 'random delay'] : [delay, 'wait for a full batch'];
+    const [wait, what] = jitter > delay ? [jitter, 'random delay'] : [delay, delayName];
     if (wait < allowed / 2) return [];
     const time = duration(wait * SECOND);
     return { box, sentence: `The ${what} at ${box.name} took up to ${time}.`, label: `delays by up to ${time}` };
