@@ -11,7 +11,7 @@ import { compileBlock } from './prepare.ts';
 import { declaredIn } from './snippets.ts';
 import { operationsIn } from './task-view.ts';
 
-export interface Place {
+export interface OperationPlace {
   readonly box: string | undefined;
   /** The boxes to choose from. If the statements name a box, it is the only option. */
   readonly options: readonly string[];
@@ -21,8 +21,8 @@ export interface Place {
 
 export interface FlowPlaces {
   /** Where the tables are. `isStated` is true if the statements name the box. */
-  readonly tables: Place & { readonly isStated: boolean };
-  readonly blocks: readonly (Place & { readonly name: string })[];
+  readonly tables: OperationPlace & { readonly isStated: boolean };
+  readonly blocks: readonly (OperationPlace & { readonly name: string })[];
   /** What a queue on a path means for the statements. */
   readonly notes: readonly string[];
 }

@@ -11,7 +11,7 @@ import { readAsDrawn } from '../../../drawing/model/read-model.ts';
 import { readDesign } from '../../../drawing/reading/read-design.ts';
 import { Boxes } from '../../../flow/boxes.ts';
 import { traitsOf } from '../../../flow/capabilities.ts';
-import { findPlaces, type Place } from '../../../flow/places.ts';
+import { findPlaces, type OperationPlace } from '../../../flow/places.ts';
 import { isOnlyForwarding, unmodeled } from '../../unusual-boxes.ts';
 import { askAboutReplay, askAboutStandby, idOfStandby, optionFor, optionsFor } from '../layout/questions.ts';
 import { proposeForRace } from './paths.ts';
@@ -70,7 +70,7 @@ export function setUpRace(race: Race & { readonly task: FlowTask }, text: string
   if (!reading.isDesign) return setup;
   const [model, boxes] = [readAsDrawn(text), new Boxes(reading)];
   const { tables, blocks, notes } = findPlaces(text, boxes, { ...race.task, ...buildPlacement(race, text, approach) });
-  const ask = (id: string, label: string, { box, options, note }: Place): ChallengeQuestion => {
+  const ask = (id: string, label: string, { box, options, note }: OperationPlace): ChallengeQuestion => {
     const answer = { value: box ?? '', source: approach.answers[id] === box ? 'candidate' : 'drawing' } as const;
     return {
       id,
