@@ -4,6 +4,7 @@ import type { Life, Standstill } from '../realm/life.ts';
 import type { SwallowedError } from '../realm/swallowed-errors.ts';
 import type { LearnerCall } from '../realm/task.ts';
 import type { StackFrame } from '../verdict.ts';
+import type { BlockedHandler } from './ending-process.ts';
 import { ExpectationError, HangError } from './failures.ts';
 import { JournalEvent } from './journal-entry.ts';
 import type { EventJournal } from './journal.ts';
@@ -20,6 +21,10 @@ export interface StuckCall extends OpenCall, Standstill {
   readonly isCertain: boolean;
 }
 
+export interface BlockedNode extends BlockedHandler {
+  readonly name: string;
+}
+
 export interface Clues {
   /** The errors that have reached no test, except for those that the test injected. */
   readonly swallowed: readonly SwallowedError[];
@@ -27,6 +32,8 @@ export interface Clues {
   readonly injected: ReadonlySet<string>;
   /** The call that the failure is about, if it hasn't returned. */
   readonly stuck: StuckCall | undefined;
+  /** A node with a blocked handler. Only the replay of a simulation finds one. */
+  readonly blocked?: BlockedNode | undefined;
   /** The lines behind the call whose injected error the code has passed on. Only a traced run has them. */
   readonly failedCall: readonly StackFrame[];
 }

@@ -1,5 +1,14 @@
 import type { Process } from '../../../engine/sim/process.ts';
+import type { Micros } from '../../../engine/sim/time.ts';
 import type { UnsyncedWrite } from '../realm/life.ts';
+import type { StackFrame } from '../verdict.ts';
+
+/** A call of a handler that waits for something other than a timer or a sync. */
+export interface BlockedHandler {
+  readonly method: string;
+  readonly calledAt: Micros;
+  readonly place: StackFrame;
+}
 
 /** A process that runs learner code. It has to be ended with the run. */
 export interface EndingProcess extends Process<unknown> {
@@ -8,4 +17,6 @@ export interface EndingProcess extends Process<unknown> {
   show?(): string | undefined;
   /** The writes that a crash would undo, or has undone. */
   unsynced?(): readonly UnsyncedWrite[];
+  /** Finds the oldest blocked handler. */
+  findBlocked?(): BlockedHandler | undefined;
 }

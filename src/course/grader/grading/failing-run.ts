@@ -7,7 +7,6 @@ import { removable } from '../../../engine/check/shrinking/repairs.ts';
 import type { RunRecord } from '../../../engine/sim/recorded-process.ts';
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
-import type { Account } from '../account/account.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 import type { Realm } from '../realm/realm.ts';
 import { ExpectationError, SeededFailure } from './failures.ts';
@@ -81,9 +80,9 @@ export class FailingRun {
     return this.replay(schedule, MAX_STEPS_AFTER).run;
   }
 
-  /** The account of the smallest run. */
-  account(): Account | undefined {
-    return this.replay(this.smallest(), 0).account;
+  /** Records the smallest run, up to its failure. */
+  explain(): Recording {
+    return this.replay(this.smallest(), 0);
   }
 
   /**

@@ -1,9 +1,10 @@
 import type { Life, UnsyncedWrite } from '../realm/life.ts';
 import type { Realm } from '../realm/realm.ts';
+import type { LearnerCall } from '../realm/task.ts';
 import { encode, MachineRef } from '../realm/wire.ts';
 import type { SimulationOptions } from './api.ts';
 import { textOf } from './calls.ts';
-import type { EndingProcess } from './ending-process.ts';
+import type { BlockedHandler, EndingProcess } from './ending-process.ts';
 import { createNodeMachine, type NodeContext } from './node-machine.ts';
 
 /** The reply to a client. It includes the request, because a client may have sent several. */
@@ -23,6 +24,8 @@ export class LearnerProcess implements EndingProcess {
   private readonly rest: readonly unknown[];
   private readonly context: NodeContext<string>;
   private readonly servers: number;
+  /** The calls of handlers that haven't returned, the oldest first. `onRequest` is left out, since it is meant to wait. */
+  private readonly openCalls = new Map<LearnerCall, Omit<BlockedHandler, 'place'>>();
   private handle: number | undefined;
 
   /**
@@ -88,6 +91,14 @@ export class LearnerProcess implements EndingProcess {
     return this.life.unsyncedWrites();
   }
 
+  findBlocked(): BlockedHandler | undefined {
+    for (const [task, call] of this.openCalls) {
+      const place = this.life.findBlockedLine(task, call.method === 'onStart' || call.method === 'onRestart');
+      if (place) return { ...call, place };
+    }
+    return undefined;
+  }
+
   end(): void {
     this.life.end();
   }
@@ -103,6 +114,10 @@ export class LearnerProcess implements EndingProcess {
 
   /** @param values wire text of an array */
   private callWith(method: string, values: string): void {
-    this.life.invokeText(this.object(), method, values, true).whenSettled(textOf);
+    const task = this.life.invokeText(this.object(), method, values, true);
+    task.whenSettled(textOf);
+    if (task.settled) return;
+    this.openCalls.set(task, { method, calledAt: this.context.now() });
+    task.whenSettled(() => this.openCalls.delete(task));
   }
 }

@@ -10,13 +10,16 @@ import type { Fault, SimulationOptions, SimulationView } from './api.ts';
 import { createBehaviorProcess, createPeerProcess } from './behavior.ts';
 import { createClientProcess } from './client-process.ts';
 import type { CrashPointFinder } from './crash-points.ts';
-import type { EndingProcess } from './ending-process.ts';
+import type { BlockedHandler, EndingProcess } from './ending-process.ts';
 import { StepEvents, type Observer } from './events.ts';
 import { toScheduledAction } from './faults.ts';
 import { LearnerProcess } from './learner-process.ts';
 import { listNodeProcesses } from './node-classes.ts';
 import { StormWatch } from './storm.ts';
 import { nodeNames } from './words.ts';
+
+/** From this many milliseconds on, a handler has been blocked for long. */
+const LONG_WAIT = 500;
 
 /** A run that a search has found, with the checks of that search. */
 export interface FoundRun {
@@ -144,6 +147,13 @@ export class Simulation<Message> {
   /** Returns the state that a node shows, as wire text, or undefined while the node is down. */
   shownBy(node: number): string | undefined {
     return this.simulator.nodes[node]?.status === 'crashed' ? undefined : this.lives.get(node)?.show?.();
+  }
+
+  /** Finds a node's oldest blocked handler. A search holds messages back at will, so its run has none. */
+  findBlocked(node: number): (BlockedHandler & { readonly isLong: boolean }) | undefined {
+    if (this.options.found || this.simulator.nodes[node]?.status === 'crashed') return undefined;
+    const handler = this.lives.get(node)?.findBlocked?.();
+    return handler && { ...handler, isLong: micros(this.view.now) - handler.calledAt >= micros(LONG_WAIT) };
   }
 
   /** The current state, in the form that searches use. */

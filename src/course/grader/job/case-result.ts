@@ -8,7 +8,7 @@ import { isAtFault, isRuntimeError } from './fault.ts';
 import { explainGivingUp } from './giving-up.ts';
 import { explainMissingGlobal, findMissingGlobal } from './missing-globals.ts';
 import type { LearnerSources } from './sources.ts';
-import { describeStuckCall } from './stuck-call.ts';
+import { describeBlockedNode, describeStuckCall } from './stuck-call.ts';
 import { findTimerAsNumber } from './timer-as-number.ts';
 import { methodIn } from './unfit.ts';
 
@@ -54,7 +54,7 @@ export function describeFailure(
   return describeBugInTest(failure instanceof Error ? failure : new Error(String(failure)));
 }
 
-function describeCheck(failure: ExpectationError, sources: LearnerSources, { stuck }: Clues): Failure {
+function describeCheck(failure: ExpectationError, sources: LearnerSources, { stuck, blocked }: Clues): Failure {
   const { at, expected, actual, hint } = failure;
   const isHang = failure instanceof HangError;
   const check: Failure = {
@@ -69,6 +69,7 @@ function describeCheck(failure: ExpectationError, sources: LearnerSources, { stu
     ...(isHang && { cause: 'hang' }),
     ...(at === undefined ? {} : { location: sources.declarationOf(at) }),
   };
+  if (blocked) return { ...check, message: `${check.message}\n\n${describeBlockedNode(blocked, sources)}` };
   if (!stuck) return check;
   const wait = describeStuckCall(stuck, sources);
   // Without a line, there is only news if the test has made several such calls, and the message doesn't say which.

@@ -60,8 +60,8 @@ export function explainSimulation(
   let clues: Clues | undefined;
   const failing = createFailingRun(realm, recorded, sources, (tester) => (clues = tester.clues));
   if (!failing.isThere) return undefined;
-  const account = failing.account();
-  return { account, clues };
+  const { account, blocked } = failing.explain();
+  return { account, clues: clues && { ...clues, blocked } };
 }
 
 function createFailingRun(

@@ -1,6 +1,7 @@
-/** Tells which call of the test doesn't return, and where it waits. */
+/** Tells which call of the test or handler of a node doesn't return, and where it waits. */
+import { formatDuration } from '../../../engine/sim/time.ts';
 import { listed } from '../../../shared/util/text.ts';
-import type { StuckCall } from '../grading/clues.ts';
+import type { BlockedNode, StuckCall } from '../grading/clues.ts';
 import { formatInline } from '../grading/words.ts';
 import { nameIn } from '../languages/language.ts';
 import type { CaseResult, StackFrame } from '../verdict.ts';
@@ -41,6 +42,11 @@ export function describeStuckCall(
   const from = caller ? `, called from ${formatPlace(caller)}` : '';
   const elsewhere = rest.length === 0 ? '' : ` ${mine.length === 0 ? 'Your' : 'Other'} code waits at ${listed(rest)}.`;
   return { message: `${call} ${where}${from}.${elsewhere}`, location: locate(first) };
+}
+
+export function describeBlockedNode({ name, method, calledAt, place }: BlockedNode, sources: LearnerSources): string {
+  const when = calledAt === 0 ? 'at the start' : `at ${formatDuration(calledAt)}`;
+  return `${nameIn(sources.language, method)}() on ${name} was called ${when} and hasn’t returned. It waits at ${formatPlace(place)}.`;
 }
 
 function nameCall({ entry: { name, values }, ordinal }: StuckCall, { language }: LearnerSources): string {

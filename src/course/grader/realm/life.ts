@@ -228,24 +228,25 @@ export class Life {
 
   /** Finds out where a pending task stands. None of the learner's code runs. */
   examine(task: LearnerCall): Standstill {
-    const waits = (JSON.parse(this.event((guest) => guest.stacks(this.id))) as readonly WireWait[])
-      .map(({ stack, task: id = NaN, owner, hasTimer }) => ({
-        // V8 adds the callers that await a function, and QuickJS doesn't. They are waits of their own.
-        frames: this.realm
-          .framesOf(stack.replace(/\n\s+at async .*/g, ''))
-          .slice(0, owner === undefined ? undefined : 1),
-        isOwn: owner === task.number || this.tasks.get(id) === task,
-        hasTimer,
-      }))
-      .filter(({ frames }) => frames.length > 0);
+    const waits = this.listWaits(task);
     const [own, others] = [waits.filter(({ isOwn }) => isOwn), waits.filter(({ isOwn }) => !isOwn)];
-    const isLooping = task.wakeUps >= MIN_WAKE_UPS && [...this.waiting.values()].some(({ owner }) => owner === task);
+    const isLooping = task.wakeUps >= MIN_WAKE_UPS && this.isExpecting(task);
     const sleeping = [...own, ...others].find(({ hasTimer }) => hasTimer);
     return {
       own: own.map(({ frames }) => frames),
       others: others.map(({ frames }) => frames),
       timer: isLooping ? (task.timerPlace ?? sleeping?.frames[0]) : undefined,
     };
+  }
+
+  /**
+   * Finds the line at which a pending task waits, unless a timer or a sync may end that wait.
+   * @param mayLoop whether the task may be the node's main loop. Any event can have set the timer of such a loop
+   */
+  findBlockedLine(task: LearnerCall, mayLoop: boolean): StackFrame | undefined {
+    if (this.syncs.size > 0 || (mayLoop ? this.waiting.size > 0 : this.isExpecting(task))) return undefined;
+    const own = this.listWaits(task).filter(({ isOwn }) => isOwn);
+    return own.some(({ hasTimer }) => hasTimer) ? undefined : own[0]?.frames[0];
   }
 
   /** Settles a task of this life. */
@@ -258,6 +259,25 @@ export class Life {
     this.over = true;
     this.tasks.clear();
     this.realm.end(this);
+  }
+
+  /** Lists where the code of this life waits, and which of those waits are the task's. */
+  private listWaits(task: LearnerCall) {
+    return (JSON.parse(this.event((guest) => guest.stacks(this.id))) as readonly WireWait[])
+      .map(({ stack, task: id = NaN, owner, hasTimer }) => ({
+        // V8 adds the callers that await a function, and QuickJS doesn't. They are waits of their own.
+        frames: this.realm
+          .framesOf(stack.replace(/\n\s+at async .*/g, ''))
+          .slice(0, owner === undefined ? undefined : 1),
+        isOwn: owner === task.number || this.tasks.get(id) === task,
+        hasTimer,
+      }))
+      .filter(({ frames }) => frames.length > 0);
+  }
+
+  /** Whether a task has led to a timer or a promise that is still pending. */
+  private isExpecting(task: LearnerCall): boolean {
+    return [...this.waiting.values()].some(({ owner }) => owner === task);
   }
 
   /** A sync covers only the writes before its call. */

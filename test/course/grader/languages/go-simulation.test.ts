@@ -117,6 +117,40 @@ describe('ordinary Go', function () {
     );
   });
 
+  describe('in a failing election', () => {
+    /** The failure of the first case, after some replacements in a right solution. */
+    async function failureWith(...edits) {
+      const exercise = packExercises.find(({ id }) => id === 'raft-election');
+      const text = edits.reduce((code, edit) => code.replace(...edit), readFixture('raft-election.goroutines'));
+      const { cases } = await exercise.gradeIn(grader, go, [file('solution.go', text)], ['elects-a-leader']);
+      assert.equal(cases[0].state, 'failed');
+      return cases[0].message;
+    }
+
+    it('is told where a handler locks a mutex twice', async () =>
+      assert.match(
+        await failureWith(['func (rf *RaftServer) observe(term int) {', '$&\nrf.mu.Lock()']),
+        /\n\nOnMessage\(\) on server \d was called at [\d.]+ ms and hasn’t returned\. It waits at solution.go:134\.$/,
+      ));
+
+    it('is told where OnStart waits for a channel', async () =>
+      assert.match(
+        await failureWith(['go rf.ticker()', ''], ['func main', 'func (rf *RaftServer) OnStart() { <-rf.votes }\n$&']),
+        /^Server (\d) [^]*OnStart\(\) on server \1 was called at the start .* solution.go:174\.$/,
+      ));
+
+    const NEVER_WINS = ['2*len(voters)', '0'];
+
+    it('hears nothing of goroutines that wait for a timer or for work', async () =>
+      assert.doesNotMatch(await failureWith(NEVER_WINS), /waits at/));
+
+    it('hears nothing of a ticker loop in OnStart', async () =>
+      assert.doesNotMatch(
+        await failureWith(NEVER_WINS, ['go rf.ticker()', ''], ['ticker() {', 'OnStart() {']),
+        /waits at/,
+      ));
+  });
+
   it('passes a timer between its packages', async () => {
     const clock = 'package clock\nimport . "time"\nvar Short = NewTimer(Second)';
     const main = writeGo('import "shop/clock"', 'var timer *time.Timer = clock.Short\nreturn (<-timer.C).Second()');

@@ -13,6 +13,7 @@ import type { Account } from '../../account/account.ts';
 import { LearnerError } from '../../realm/learner-error.ts';
 import type { Realm } from '../../realm/realm.ts';
 import { decode } from '../../realm/wire.ts';
+import type { BlockedNode } from '../clues.ts';
 import type { NodeStore } from '../node-machine.ts';
 import { plainOf } from '../plain.ts';
 import { Simulation, type Simulated } from '../simulation.ts';
@@ -43,6 +44,7 @@ export interface Recording {
   readonly run: RunRecord;
   /** The account of the failure, or undefined if the case passes. */
   readonly account?: Account;
+  readonly blocked?: BlockedNode | undefined;
 }
 
 export class Recorder<Message> {
@@ -56,6 +58,8 @@ export class Recorder<Message> {
   private readonly codePlaces: CodePlaces;
   private readonly narrator: ReplayNarrator;
   private readonly moments: ToldMoment[] = [];
+  /** The blocked handler of each node at the end of the run. */
+  private blocked: readonly ReturnType<Simulation<Message>['findBlocked']>[] = [];
   private phase: 'step' | 'check' | 'over' = 'step';
   private until: Micros;
   private failure: { readonly step: number; readonly error: unknown } | undefined;
@@ -108,6 +112,7 @@ export class Recorder<Message> {
         break;
       }
       this.judge(() => simulation.checkEnd());
+      this.blocked = this.lives.map((_, node) => simulation.findBlocked(node));
     } catch (error) {
       this.endStep();
       this.until = simulator.now;
@@ -153,7 +158,19 @@ export class Recorder<Message> {
     return {
       run: { ...run, failure: { step, message, ...(evidence.length > 0 && { evidence }) } },
       account: explanation.account(),
+      blocked: this.chooseBlocked(),
     };
+  }
+
+  /**
+   * Prefers the node at which the failure shows. A check can fail in the very step in which that node blocks, so only
+   * other nodes have to be blocked for long.
+   */
+  private chooseBlocked(): BlockedNode | undefined {
+    const { moments, blocked, narrator } = this;
+    const failing = (moments.find(({ isFailure }) => isFailure) ?? moments.at(-1))?.node;
+    const node = failing !== undefined && blocked[failing] ? failing : blocked.findIndex((handler) => handler?.isLong);
+    return node < 0 ? undefined : { ...blocked[node]!, name: narrator.names[node]! };
   }
 
   /** @param context a recorded context, whose store belongs to this life alone */

@@ -38,7 +38,7 @@ async function explain(script: string[], moments = [], network = {}) {
   };
   const sources = { placeOf: ({ line }) => ({ line }), findDeclaration: (name) => ({ name }) };
   const failing = new FailingRun(runCase, undefined, String, { sources, words: { nodes: { noun: 'server' } } });
-  const { events } = failing.account();
+  const { events } = failing.explain().account;
   const findings = events.filter(({ finding }) => finding);
   return {
     events,
@@ -161,7 +161,7 @@ describe('the account of a simulation', () => {
       return count === faults.length ? new Error('No.') : undefined;
     };
     const subject = { sources: { placeOf: () => undefined }, words: {} };
-    const { events } = new FailingRun(runCase, undefined, String, subject).account();
+    const { events } = new FailingRun(runCase, undefined, String, subject).explain().account;
     assert.match(events.map(({ sentence }) => sentence).join(' '), /is cut.* left out.* is mended.* left out/);
   });
 

@@ -35,7 +35,7 @@ async function explain(faults, moments = []) {
     return count === faults.length ? new Error('No.') : undefined;
   };
   const subject = { sources: { placeOf: () => undefined }, words: {} };
-  const account = new FailingRun(runCase, undefined, String, subject).account();
+  const account = new FailingRun(runCase, undefined, String, subject).explain().account;
   return {
     text: listSentences(account),
     shown: account.events.filter(({ isShown }) => isShown).map(({ sentence }) => sentence),
