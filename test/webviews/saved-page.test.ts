@@ -188,7 +188,7 @@ describe('a saved page', () => {
     for (const type of simulations.keys()) {
       const modules = await collectModules(inProject('dist'), new Set([type]));
       const code = Object.values(modules).join('\n');
-      const entries = [...code.matchAll(/"\.\/([\w-]+)\/definition\.ts":\s*\(\)\s*=>\s*import\("([^"]+)"/g)];
+      const entries = [...code.matchAll(/"\.\/[\w-]+\/([\w-]+)\/definition\.ts":\s*\(\)\s*=>\s*import\("([^"]+)"/g)];
       const included = entries.flatMap(([, name, file]) => (file! in modules && name !== 'design' ? [name] : []));
       assert.deepEqual(
         included.filter((name) => name === type),
