@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Machine } from '../../../src/course/grader/realm/machine.ts';
+import { LearnerCall } from '../../../src/course/grader/realm/task.ts';
 import { Instances, RewindableProgram } from '../../../src/programs/own-code/rewindable.ts';
 
 describe('the instances of a program', () => {
@@ -12,8 +13,11 @@ describe('the instances of a program', () => {
     const begin = (machine: Machine) => ({
       construct: () => ran.push('new'),
       fire: () => false,
-      invokeText: (_: number, method: string, values: string) =>
-        ran.push(`${method}(${values.slice(1, -1)})`) && { whenSettled: () => act(machine) },
+      invokeText(_: number, method: string, values: string) {
+        ran.push(`${method}(${values.slice(1, -1)})`);
+        act(machine);
+        return new LearnerCall();
+      },
       show: () => ({}),
       end: () => ran.push('end'),
     });
