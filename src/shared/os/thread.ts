@@ -42,7 +42,10 @@ export function startThread({ script, input }: ThreadOrder, budgetMegabytes = BU
     void worker.terminate();
     listener?.error(new Error('The thread ran out of memory.'), true);
   });
-  worker.on('message', (message) => listener?.message(message));
+  worker.on('message', (message) => {
+    // Ending a thread takes a moment, and its listener has already been told that it failed.
+    if (!isFull) listener?.message(message);
+  });
   worker.on('error', (thrown: unknown) => {
     // V8 may reach its own limit before the thread has ended.
     if (isFull) return;
