@@ -5,7 +5,7 @@ import { isComplete, listUncovered, principlesOf, titleOf } from '../experience/
 import { PROJECTS, STORIES, type Work } from '../experience/work.ts';
 import { isIncomplete } from '../interview/past.ts';
 import type { Pack } from '../pack/model.ts';
-import type { Preparation } from '../progress/preparation.ts';
+import { projectFirstRehearsedAt, type Preparation } from '../progress/preparation.ts';
 import { MINUTES } from '../practice/minutes.ts';
 import { topicsOf } from '../practice/syllabus.ts';
 import { completedAt } from '../progress/path.ts';
@@ -14,7 +14,7 @@ import { ENOUGH_STORIES } from '../progress/readiness.ts';
 import { exerciseStep } from '../progress/steps.ts';
 import type { Learner } from '../progress/weaknesses.ts';
 import type { Mocks } from './mocks.ts';
-import type { Task } from './task.ts';
+import { earliest, type Task } from './task.ts';
 
 const MAX_BEHAVIORAL_ROUNDS = 2;
 
@@ -37,7 +37,8 @@ export function listSeries(learner: Learner, preparation: Preparation, packs: re
   const uncovered = listUncovered(principles, stories);
   const rounds = past.filter((each) => each.kind === 'behavioral' && !each.isFull && !isIncomplete(each));
   const project = doneAt(PROJECTS.among(written).find(isPrepared));
-  const rehearsedAt = past.find(({ kind }) => kind === 'project')?.at ?? preparation.projectRehearsedAt;
+  // The first rehearsal may have no interview here, because interviews don't sync, and can be deleted.
+  const rehearsedAt = earliest(past.find(({ kind }) => kind === 'project')?.at, projectFirstRehearsedAt(progress));
   const ofProject = (task: Task): Task[] => (goal.rounds.includes('project') ? [task] : []);
   const number = (kind: string, count: number, build: (index: number, id: string) => Task): Task[] =>
     Array.from({ length: principles.length > 0 ? count : 0 }, (_, index) => build(index, `${kind}/${index}`));

@@ -5,7 +5,7 @@ import type { CourseModule, DistributedSystemsTopic, HandsOn } from '../pack/mod
 import { startOfDay } from '../practice/days.ts';
 import type { InterviewKind } from '../practice/interview.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
-import { skippedAt } from '../progress/path.ts';
+import { completedAt, skippedAt } from '../progress/path.ts';
 import type { ItemKey, Progress } from '../progress/progress.ts';
 
 interface TaskBase {
@@ -119,9 +119,19 @@ export function isSkipped(progress: Progress, task: Task): boolean {
   return !isDone(task) && listSkipKeys(task).every((key) => skippedAt(progress, key) !== undefined);
 }
 
-/** When the learner finished or skipped a task; undefined while it's open. */
+/**
+ * When the learner first finished or skipped a task; undefined while it's open. Doing a skipped task doesn't move that
+ * time, because the promise leaves out what was closed before the setup.
+ */
 export function closedAt(progress: Progress, task: Task): number | undefined {
-  return isSkipped(progress, task) ? skippedAt(progress, listSkipKeys(task)[0]!) : task.doneAt;
+  if (!isDone(task) && !isSkipped(progress, task)) return undefined;
+  const timeOf = (key: ItemKey): number => earliest(task.doneAt, completedAt(progress, key), skippedAt(progress, key))!;
+  return Math.max(...listSkipKeys(task).map(timeOf));
+}
+
+/** Finds the earliest of the times that are defined. */
+export function earliest(...times: readonly (number | undefined)[]): number | undefined {
+  return times.filter((time) => time !== undefined).toSorted((one, other) => one - other)[0];
 }
 
 /** Finds the tasks with these IDs, in that order. An ID has none if the learner has skipped its task. */

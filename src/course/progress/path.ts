@@ -7,7 +7,9 @@ import type { TopicStep } from './steps.ts';
 /** Records that the learner passes items by. What they have done there stays, and they can still open each one. */
 export function recordSkips(progress: Progress, keys: readonly ItemKey[], now: number): Progress {
   // The latest of a skip and its undoing counts, even if the clock has been set back in between.
-  const skips = keys.map((key) => [idOf(key), Math.max(now, (progress.unskippedAt[idOf(key)] ?? 0) + 1)] as const);
+  const timeOf = (key: ItemKey): number => Math.max(now, (progress.unskippedAt[idOf(key)] ?? 0) + 1);
+  // An item that is already skipped keeps its time, because a plan dates its task by it.
+  const skips = keys.map((key) => [idOf(key), skippedAt(progress, key) ?? timeOf(key)] as const);
   return { ...progress, skippedAt: { ...progress.skippedAt, ...Object.fromEntries(skips) } };
 }
 
@@ -32,11 +34,11 @@ export function isCompleted(progress: Progress, key: ItemKey): boolean {
   return key.kind === 'question' ? state !== 'new' : state === 'done';
 }
 
-/** When an item was finished, or a question first answered; undefined if it isn't completed. */
+/** When an item was finished, an exercise first passed, or a question first answered; undefined if it isn't completed. */
 export function completedAt(progress: Progress, key: ItemKey): number | undefined {
   const item = itemProgress(progress, key);
   if (!item || !isCompleted(progress, key)) return undefined;
-  return item.kind === 'question' ? (item.reviews[0]?.at ?? item.changedAt) : item.changedAt;
+  return (item.kind === 'question' ? item.reviews[0]?.at : progress.firstPassedAt[idOf(key)]) ?? item.changedAt;
 }
 
 /**

@@ -51,7 +51,13 @@ export function withPageRead(progress: Progress, now: number): Progress {
 }
 
 export function withProjectRehearsed(progress: Progress, now: number): Progress {
-  return { ...progress, projectRehearsedAt: now };
+  const first = projectFirstRehearsedAt(progress);
+  return { ...progress, projectRehearsedAt: now, ...(first !== undefined && { projectFirstRehearsedAt: first }) };
+}
+
+/** When the learner first rehearsed their project, by which a plan dates that round; undefined if they never did. */
+export function projectFirstRehearsedAt(progress: Progress): number | undefined {
+  return progress.projectFirstRehearsedAt ?? progress.projectRehearsedAt;
 }
 
 export function withRoundEnded(progress: Progress, exercise: ItemKey, now: number): Progress {

@@ -69,6 +69,8 @@ export interface Progress {
   readonly ratings: ByItem<Timed<readonly { readonly at: number; readonly ease: Exclude<Ease, 'good'> }[]>>;
   readonly solvedAtParAt: ByItem<number>;
   readonly puzzleFailedAt: ByItem<number>;
+  /** When an exercise first passed, if its tests have run again since. */
+  readonly firstPassedAt: ByItem<number>;
   /** When the learner first ended each coding round by hand. */
   readonly codingRoundEndedAt: ByItem<number>;
   /** When each version of an exercise's tests came into use, by its digest. The latest one counts. */
@@ -85,6 +87,8 @@ export interface Progress {
   readonly pageReadAt?: number | undefined;
   /** When the learner last answered the questions about their project aloud. */
   readonly projectRehearsedAt?: number | undefined;
+  /** When they first did, if they have rehearsed again since. */
+  readonly projectFirstRehearsedAt?: number | undefined;
   /** When a student was found to have a plan, or asked for one. It overrides `onlyClassSince`. */
   readonly withPlanSince?: number | undefined;
   /** When a student's first class arrived, if they had no plan then. */
@@ -111,6 +115,7 @@ export const NO_PROGRESS: Progress = {
   ratings: {},
   solvedAtParAt: {},
   puzzleFailedAt: {},
+  firstPassedAt: {},
   codingRoundEndedAt: {},
   testVersions: {},
   laterResults: {},
@@ -184,8 +189,14 @@ export function recordGrade(
 ): Progress {
   const cases = { ...caseStates(progress, key), ...Object.fromEntries(results.map(({ id, state }) => [id, state])) };
   const passes = (id: string): boolean => results.some((result) => result.id === id && result.state === 'passed');
-  const done = itemState(progress, key) === 'done' || caseIds.every(passes);
-  return withItem(progress, key, { kind: 'exercise', state: done ? 'done' : 'in-progress', changedAt: now, cases });
+  const [id, item] = [idOf(key), itemProgress(progress, key)];
+  const state = item?.state === 'done' || caseIds.every(passes) ? 'done' : 'in-progress';
+  const graded = withItem(progress, key, { kind: 'exercise', state, changedAt: now, cases });
+  // Every run moves the item's time, because a merge needs the latest results, so the first pass is kept apart. If new
+  // tests have reopened the exercise, their pass replaces it.
+  const kept = progress.firstPassedAt[id];
+  const first = item?.state === 'done' ? (kept ?? item.changedAt) : kept && now;
+  return first === undefined ? graded : { ...graded, firstPassedAt: { ...progress.firstPassedAt, [id]: first } };
 }
 
 /** Records that a question was answered. It is done as long as its latest answer is right. */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { buildCoursePlan } from '../../../src/course/plan/course-plan.ts';
 import { buildInterviewPlan } from '../../../src/course/plan/interview-plan.ts';
-import { isDesignPractice, sumTaskMinutes } from '../../../src/course/plan/task.ts';
+import { isDesignPractice, listSkipKeys, sumTaskMinutes } from '../../../src/course/plan/task.ts';
 import {
   withDailyMinutes,
   withGoal,
@@ -12,6 +12,7 @@ import {
 import { plannedMocks } from '../../../src/course/practice/planned-mocks.ts';
 import { openCheck, topicsOf } from '../../../src/course/practice/syllabus.ts';
 import { recordSolutionRead } from '../../../src/course/progress/open-answers.ts';
+import { recordSkips, undoSkips } from '../../../src/course/progress/path.ts';
 import {
   recordAnswer,
   recordGrade,
@@ -212,6 +213,57 @@ describe('the plan before an Amazon loop', () => {
       times.reduce((progress, at) => recordSolutionRead(progress, questionKey(topic, question), at), dated);
     const idsOf = (progress) => planOf(progress).days.map((tasks) => tasks.map(({ id }) => id));
     assert.deepEqual(idsOf(reading(noon - DAY, noon - 1, noon)), idsOf(reading(noon - DAY)));
+  });
+
+  describe('after work from before its setup', () => {
+    const dated = withInterview(start, '2026-01-26', noon - 2);
+    const earlier = noon - DAY;
+    const firstOf = (kind) => ofKind(planOf(dated).path, kind)[0];
+    const pass = (progress, key, at) => recordGrade(progress, key, ['a'], [{ id: 'a', state: 'passed' }], at);
+    const openTasksOf = (...given) =>
+      planOf(...given).days.map((tasks) => tasks.flatMap(({ id, doneAt }) => (doneAt === undefined ? id : [])));
+
+    it('stays the same if an exercise passes again', () => {
+      const [key] = firstOf('coding').items;
+      const passed = pass(dated, key, earlier);
+      assert.deepEqual(openTasksOf(pass(pass(passed, key, noon - 1), key, noon)), openTasksOf(passed));
+    });
+
+    it('stays the same if a solved coding round is taken again, and ended by hand', () => {
+      const [key] = firstOf('coding').items;
+      const passed = pass(dated, key, earlier);
+      assert.deepEqual(openTasksOf(withRoundEnded(passed, key, noon)), openTasksOf(passed));
+    });
+
+    it('stays the same if a task is skipped again', () => {
+      const keys = listSkipKeys(firstOf('coding'));
+      const skipped = recordSkips(dated, keys, earlier);
+      assert.deepEqual(openTasksOf(recordSkips(skipped, keys, noon)), openTasksOf(skipped));
+    });
+
+    it('takes a task back if its skip is undone, and moves no other if it is then skipped again', () => {
+      const task = firstOf('coding');
+      const undone = undoSkips(recordSkips(dated, task.items, earlier), task.items, noon - 1);
+      const pathOf = (progress) => openTasksOf(progress).map((ids) => ids.filter((id) => !/^(drill|review)/.test(id)));
+      assert.deepEqual(openTasksOf(undone), openTasksOf(dated));
+      assert.deepEqual(
+        pathOf(recordSkips(undone, task.items, noon)),
+        pathOf(undone).map((ids) => ids.filter((id) => id !== task.id)),
+      );
+    });
+
+    it('stays the same if a skipped task is done', () => {
+      const [key] = firstOf('coding').items;
+      const skipped = recordSkips(dated, [key], earlier);
+      assert.deepEqual(openTasksOf(pass(skipped, key, noon)), openTasksOf(skipped));
+    });
+
+    for (const [name, past] of Object.entries({ with: [{ at: earlier, kind: 'project' }], without: [] }))
+      it(`stays the same if the project is rehearsed again, ${name} the first round's record`, () => {
+        const rehearsed = withProjectRehearsed(dated, earlier);
+        const again = withProjectRehearsed(withProjectRehearsed(rehearsed, noon - 1), noon);
+        assert.deepEqual(openTasksOf(again, [...past, { at: noon, kind: 'project' }]), openTasksOf(rehearsed, past));
+      });
   });
 
   it('counts a mock on any scenario as its next one', () => {

@@ -48,6 +48,7 @@ const CODECS: { readonly [Field in keyof Required<Progress>]: Codec<Progress[Fie
   markedByModelAt: timeByItem('', '/model'),
   solvedAtParAt: timeByItem('', '/par', { kind: 'simulation', state: 'done' }),
   puzzleFailedAt: timeByItem('', '/failed', { kind: 'simulation', state: 'in-progress' }),
+  firstPassedAt: timeByItem('', '/first-passed'),
   codingRoundEndedAt: timeByItem('interview.round-ended/', '/'),
   // The lookbehind leaves a design drill named "ease" among the items.
   ratings: listById(
@@ -88,6 +89,7 @@ const CODECS: { readonly [Field in keyof Required<Progress>]: Codec<Progress[Fie
   ),
   pageReadAt: timeOf('interview.page'),
   projectRehearsedAt: timeOf('interview.project-rehearsal'),
+  projectFirstRehearsedAt: timeOf('interview.first-project-rehearsal'),
   withPlanSince: timeOf('class.with-plan'),
   onlyClassSince: timeOf('class.without-plan'),
   // It comes last, and so also carries what a newer version has stored under an id that this one doesn't know.

@@ -99,6 +99,15 @@ describe('stored items', () => {
     assert.deepEqual([api.solutionFirstReadAt(current, OPEN), api.solutionReadAt(current, OPEN)], [1, 3]);
   });
 
+  it('have the first and the latest pass of an exercise, and rehearsal of the project', async () => {
+    const store = open();
+    const pass = (before, at) => api.recordGrade(before, EXERCISE, ['a'], [{ id: 'a', state: 'passed' }], at);
+    for (const at of [1, 2, 3]) await store.update((before) => api.withProjectRehearsed(pass(before, at), at));
+    const { current } = open({ [COPY]: store.values[COPY] });
+    assert.deepEqual([api.completedAt(current, EXERCISE), api.itemProgress(current, EXERCISE).changedAt], [1, 3]);
+    assert.deepEqual([api.projectFirstRehearsedAt(current), current.projectRehearsedAt], [1, 3]);
+  });
+
   it("that this version can't interpret outlast a change of something else", async () => {
     const items = {
       'streak/9': mark(1),
