@@ -65,7 +65,7 @@ function testsFor(place: string): readonly string[] {
 }
 
 async function ensureRecordings(place: string): Promise<readonly Recording[]> {
-  const tests = testsFor(place).filter((test) => path.matchesGlob(test, values.tests));
+  const tests = testsFor(place).filter((test) => copy.has(test) && path.matchesGlob(test, values.tests));
   if (tests.length === 0) throw new Error(`No test for ${place} matches --tests ${values.tests}.`);
   const known = new Map(tests.map((test) => [test, readRecording(test, place)]));
   const missing = [...known.keys()].filter((test) => !known.get(test));

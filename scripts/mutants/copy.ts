@@ -1,5 +1,5 @@
 /** A copy of the checkout in which changes are tried, so that your own files stay as they are. */
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { inProject, root } from '../lib/project.ts';
@@ -27,6 +27,11 @@ export class Copy {
     cpSync(root, this.folder, { recursive: true, filter: (file) => !left.includes(file) });
     symlinkSync(inProject('node_modules'), this.at('node_modules'), 'junction');
     mkdirSync(this.at('.vscode-test'));
+  }
+
+  /** Whether the copy has a file. It lacks those that were added to the checkout during the run. */
+  has(file: string): boolean {
+    return existsSync(this.at(file));
   }
 
   async record(tests: readonly string[]): Promise<void> {

@@ -31,7 +31,11 @@ export interface Recording {
 }
 
 export function executes({ executed }: Batch, { file, edits }: Change): boolean {
-  return executed[file]?.some(([from, to]) => edits.some(({ start, end }) => from <= end && start < to)) ?? false;
+  return edits.some(({ start, end, text }) => {
+    // V8 counts `&&` and `||` as part of their right side, but swapping them matters as soon as the left side has run.
+    const first = text === '&&' || text === '||' ? start - 1 : start;
+    return executed[file]?.some(([from, to]) => from <= end && first < to);
+  });
 }
 
 export const recordingsFolder = path.join(cacheFolder, 'mutants/recordings');

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, readFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readdirSync, rmSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { mock } from 'node:test';
@@ -9,11 +10,13 @@ import { inProject } from '../../scripts/lib/project.ts';
 import type { Change } from '../../scripts/mutants/changes.ts';
 import { parseEquivalentChanges } from '../../scripts/mutants/no-difference.ts';
 import { collectExecutedRanges } from '../../scripts/mutants/ranges.ts';
-import type { Batch } from '../../scripts/mutants/recordings.ts';
+import { executes, type Batch } from '../../scripts/mutants/recordings.ts';
 import { scoreOf } from '../../scripts/mutants/score.ts';
 import { selectSteps, type Step } from '../../scripts/mutants/selection.ts';
 import { Bundle } from '../../scripts/mutants/source-maps.ts';
 import { Trials } from '../../scripts/mutants/trials.ts';
+import { onUnix } from '../harness/systems.ts';
+import { Disk } from '../transcripts/kit/disk.ts';
 
 const FILE = 'src/shared/os/write-whole.ts';
 const changeAt = (start: number): Change => ({
@@ -108,6 +111,40 @@ describe('mutation testing', () => {
     assert.deepEqual(chosen({ offset: 5, seconds: 5 }), ['near', 'far']);
     assert.deepEqual(chosen({ offset: 15, seconds: 60 }), ['slow', 'far']);
     assert.deepEqual(chosen({ offset: 25, seconds: 60 }), []);
+  });
+
+  it('counts a changed && or || as executed if only its left side ran', () => {
+    const isExecuted = (original: string, skipped: string, text: string): boolean => {
+      const start = original.indexOf(skipped);
+      const batch = { executed: { [FILE]: [[0, start]] } };
+      return executes(batch, { file: FILE, original, edits: [{ start, end: start + skipped.length, text }] });
+    };
+    assert.equal(isExecuted('a && b', '&&', '||'), true);
+    assert.equal(isExecuted('a || b', '||', '&&'), true);
+    assert.equal(isExecuted('if (a) b();', 'b();', ';'), false);
+  });
+
+  onUnix.it('ignores a test file that appears during a run', async () => {
+    const disk = new Disk();
+    try {
+      // The script takes the folder above its own for the checkout.
+      for (const name of ['scripts', 'test/harness']) cpSync(inProject(name), disk.at(name), { recursive: true });
+      for (const name of readdirSync(inProject()))
+        if (!['scripts', 'test', '.git', '.vscode-test'].includes(name)) disk.link(inProject(name), name);
+      disk.write({
+        'test/early.test.ts': `import { writeFileSync } from 'node:fs';
+          it('adds a test', () => writeFileSync(process.env.LATE_TEST, ''));`,
+      });
+      // The script lists the tests again for each place.
+      const args = ['scripts/mutants.ts', '--gaps', FILE, FILE];
+      const env = { ...process.env, LATE_TEST: disk.at('test/late.test.ts') };
+      const { status, stderr } = spawnSync(process.execPath, args, { cwd: disk.folder, env, encoding: 'utf8' });
+      assert.equal(status, 0, stderr);
+      assert.deepEqual(stderr.match(/^Recorded .*/gm), ['Recorded test/early.test.ts']);
+      assert.equal(disk.read('test/late.test.ts'), '');
+    } finally {
+      disk.remove();
+    }
   });
 
   it("leaves mutants that don't compile out of the score", () =>
