@@ -72,21 +72,20 @@ func contains(names []string, name string) bool {
 // imports reads the export data that "go build" has listed for the compiler.
 type imports struct {
 	compiled types.Importer
-	// By the directives "packagefile" and "importmap" of that list.
-	archives, aliases map[string]string
-	// The path to which relative imports refer.
+	// The directives "packagefile" of that list give each package's archive.
+	archives map[string]string
+	// The path to which relative imports refer. The list's "importmap" directives aren't needed, because outside of
+	// GOPATH and modules, Go maps no other imports.
 	folder string
 }
 
 func newImports(positions *token.FileSet, arguments []string) (*imports, error) {
 	list, err := os.ReadFile(option(arguments, "-importcfg"))
-	i := &imports{archives: map[string]string{}, aliases: map[string]string{}, folder: option(arguments, "-D")}
+	i := &imports{archives: map[string]string{}, folder: option(arguments, "-D")}
 	for _, line := range strings.Split(string(list), "\n") {
 		directive, rest, _ := strings.Cut(line, " ")
 		if name, value, _ := strings.Cut(rest, "="); directive == "packagefile" {
 			i.archives[name] = value
-		} else if directive == "importmap" {
-			i.aliases[name] = value
 		}
 	}
 	i.compiled = importer.ForCompiler(positions, "gc", func(name string) (io.ReadCloser, error) {
@@ -98,9 +97,7 @@ func newImports(positions *token.FileSet, arguments []string) (*imports, error) 
 // Import returns a standard package with its twin's objects in place of its own. The solution's other packages have
 // already been rewritten, so their time.Timer is the twin's.
 func (i *imports) Import(name string) (*types.Package, error) {
-	if alias, ok := i.aliases[name]; ok {
-		name = alias
-	} else if strings.HasPrefix(name, ".") {
+	if strings.HasPrefix(name, ".") {
 		name = path.Join(i.folder, name)
 	}
 	standard, err := i.compiled.Import(name)
