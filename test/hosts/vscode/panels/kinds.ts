@@ -71,7 +71,7 @@ export function managed(
  * @param files replace those of the pack
  */
 export async function learnerWith(files: Files = {}) {
-  const { vscode, models, files: onDisk } = createFake();
+  const { vscode, models, settings, files: onDisk } = createFake();
   onDisk.set('/packs/sample/topics/clocks/scenarios/tick.dsim', SAMPLE['topics/clocks/scenarios/tick.dsim']);
   let time = new Date(2026, 0, 5, 12).getTime();
   let catalog = new Catalog([await load({ ...SAMPLE, ...files })]);
@@ -110,6 +110,7 @@ export async function learnerWith(files: Files = {}) {
   return {
     ...services,
     models,
+    settings,
     opened,
     topics: catalog.topics.map(({ topic }) => topic),
     /** Reloads the pack with these files, as when its author saves them. */

@@ -1,6 +1,7 @@
 /** The flow of a mock interview, from the question to the review. */
 import assert from 'node:assert/strict';
 import { findFlowBlocks } from '../../../../../src/design/drawing/reading/flow-blocks.ts';
+import { settingId } from '../../../../../src/hosts/vscode/settings.ts';
 import { until } from '../../../../harness/until.ts';
 import { fakeModel } from '../../fake.ts';
 import { learnerWith, signal } from '../kinds.ts';
@@ -90,8 +91,8 @@ describe('the flow in a conversation with a language model', () => {
     faults: ['race'],
   };
 
-  /** The translator writes down the statements of this drawing's flow. */
-  async function talk(design: string) {
+  /** A learner whose model runs the race. Its translator writes down the statements of this drawing's flow. */
+  async function learnerWithModel(design: string) {
     const learner = await learnerWith({ 'topics/order/questions.yaml': SCENARIO });
     const lines = findFlowBlocks(design)[0].lines.map(({ text, indent }) => ({
       code: ' '.repeat(indent + 2) + text,
@@ -105,6 +106,11 @@ describe('the flow in a conversation with a language model', () => {
       'Great. {"verdict": "hire", "gaps": []}',
     ];
     learner.models.push(fakeModel(() => [replies.shift()]));
+    return learner;
+  }
+
+  async function talk(design: string) {
+    const learner = await learnerWithModel(design);
     let panel = await learner.open({ interview: 'design' });
     const settled = () =>
       until(async () => {
@@ -127,4 +133,33 @@ describe('the flow in a conversation with a language model', () => {
 
   it('breaks with a race, whose counterexample the review can show', async () =>
     assert.deepEqual(await talk(RACY), ['broke', 'unsafe']));
+
+  it("shows a run's result although the request limit keeps the model from replying", async () => {
+    const learner = await learnerWithModel(RACY);
+    // The greeting, the race and its translation are three requests.
+    learner.settings.set(settingId('requestsPerMock'), 3);
+    const panel = await learner.open({ interview: 'design' });
+    // Like the page, the test reads the state only when it is told of a change.
+    let shown = panel.state();
+    let awaited;
+    panel.onDidChange(() => {
+      awaited = panel.restoreData().conversation?.awaited?.kind;
+      shown = panel.state();
+    });
+    // The run waits until the model's last change is shown, which could otherwise bring the result along.
+    const create = learner.runService.create.bind(learner.runService);
+    const mayRun = Promise.withResolvers<void>();
+    learner.runService.create = (...args) => mayRun.promise.then(() => create(...args));
+    await panel.methods.begin({ mode: 'mock', minutes: 35 });
+    await panel.methods.converse({ model: 'stand-in', level: 'senior', remembers: true });
+    const isIdle = async () => !(await panel.state()).conversation.isBusy;
+    await until(isIdle, 'the model has greeted the candidate');
+    await panel.methods.say({ text: SAID, design: RACY, model: 'stand-in' });
+    await until(() => awaited === 'result', 'the page is told that the run has begun');
+    mayRun.resolve();
+    await until(isIdle, 'the run has ended');
+    const { said, isBusy, isAtLimit } = (await shown).conversation;
+    assert.deepEqual([said.at(-1).run?.outcome, isBusy, isAtLimit], ['broke', false, true]);
+    panel.dispose();
+  });
 });

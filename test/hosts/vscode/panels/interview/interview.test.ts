@@ -5,6 +5,7 @@ import type { InterviewContract, InterviewState } from '../../../../../src/share
 import type { Answer } from '../../../../../src/shared/contract/course/questions.ts';
 import { pastInterviews } from '../../../../../src/course/interview/past.ts';
 import { NO_PROGRESS, questionKey, reviewsOf } from '../../../../../src/course/progress/progress.ts';
+import { interviewGoal, withGoal } from '../../../../../src/course/progress/preparation.ts';
 import { masteryOf } from '../../../../../src/course/progress/mastery.ts';
 import { isCompleted } from '../../../../../src/course/progress/path.ts';
 import type { PanelContent } from '../../../../../src/hosts/vscode/panels/content.ts';
@@ -111,6 +112,18 @@ describe('a mock interview in its panel', () => {
     assert.deepEqual(prompts(await panel.state()), ['<p>Design a bar.</p>']);
     await answerBoth(panel);
     assert.deepEqual(prompts(await panel.methods.again(null, signal)), ['<p>Design a bar.</p>']);
+  });
+
+  it("is redrawn when the goal's level changes, and for no other change of the goal", async () => {
+    const panel = await open();
+    let changes = 0;
+    panel.onDidChange(() => changes++);
+    const counts = [];
+    for (const change of [{ company: 'Acme' }, { level: 'mid' }, { company: 'Zenith' }]) {
+      await learner.progress.update((before, now) => withGoal(before, { ...interviewGoal(before), ...change }, now));
+      counts.push(changes);
+    }
+    assert.deepEqual(counts, [0, 1, 1]);
   });
 
   it("doesn't reveal right answers before its end", async () => {
