@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readdirSync, rmSync, truncateSync, utimesSync } from 'node:fs';
+import fs, { mkdtempSync, readdirSync, rmSync, truncateSync, utimesSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { mock } from 'node:test';
 import { keptFiles } from '../../../../src/hosts/vscode/storage/kept-files.ts';
 import { WrittenAnswers } from '../../../../src/hosts/vscode/course/written-answers.ts';
 
@@ -46,6 +48,30 @@ describe('values stored in files', () => {
     const keys = Array.from({ length: 50 }, (_, index) => `key ${index}`);
     await Promise.all(keys.map((key) => kept.update(key, true)));
     assert.deepEqual(kept.keys(), keys);
+  });
+
+  it("get distinct times within one tick of the file system's clock, and follow that clock afterward", async () => {
+    const kept = keptFiles(path.dirname(folder), path.basename(folder));
+    const { renameSync } = fs;
+    let seconds = 1000;
+    // A write ends with a rename, so this sets the time that the file system gives the file.
+    const renames = mock.method(fs, 'renameSync', (draft: string, file: string) => {
+      renameSync(draft, file);
+      utimesSync(file, seconds, seconds);
+    });
+    syncBuiltinESMExports();
+    try {
+      for (const key of ['first', 'second', 'third']) await kept.update(key, true);
+      seconds = 2000;
+      await kept.update('later', true);
+    } finally {
+      renames.mock.restore();
+      syncBuiltinESMExports();
+    }
+    assert.deepEqual(
+      kept.keys().map((key) => `${key} ${Math.round(kept.writtenAt(key))}`),
+      ['first 1000000', 'second 1000001', 'third 1000002', 'later 2000000'],
+    );
   });
 
   it("are gone once they are removed, and a damaged one doesn't hide others", async () => {
