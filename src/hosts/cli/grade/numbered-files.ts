@@ -34,6 +34,7 @@ export function findFormerNames(
   }
   const renamed = new Map<string, string | null>();
   for (const [name, all] of versions) {
+    // Files without a number stay as they are. If two have the same path, dropping the copy would drop both.
     if (all.every((file) => file.path === name)) continue;
     const changed = all.filter((file) => !isStarter([file], starter));
     const [first, ...others] = changed.length > 0 ? changed : all;

@@ -173,6 +173,13 @@ describe('the submissions of a class', () => {
       },
     ));
 
+  it('keep a file that was handed in twice under the same name', async () => {
+    const index = "export * from './clock.ts';";
+    disk.write({ 'ana_11_1_index.ts': index, 'ana_11_2_clock.ts': SOLUTION, 'ana_11_3_clock.ts': SOLUTION }, 'twice');
+    const [{ code }] = await readSubmissions(disk.at('twice'), exercise);
+    assert.deepEqual(new Set(code.sources.map(({ path }) => path)), new Set(['clock.ts', 'index.ts']));
+  });
+
   it('keep their umlauts in every encoding that Windows has used', async () => {
     const text = `// Größe\r\n${SOLUTION}`;
     disk.write({
