@@ -331,6 +331,32 @@ describe('an interview with a language model', () => {
       await hasSaid('And a queue.');
     });
 
+    /** Loads the page again, as VS Code does for a hidden panel. The last words are there before the state. */
+    const showAgain = async (text: string): Promise<void> => {
+      await page.addInitScript((text) => {
+        const acquire = window.acquireVsCodeApi;
+        window.acquireVsCodeApi = () => {
+          window.postMessage({ kind: 'answer', field: 'said', status: 'closed', text }, window.origin);
+          return { ...acquire(), getState: () => ({ page: document.body.dataset.nonce }) };
+        };
+      }, text);
+      await page.reload();
+    };
+
+    it('keeps the last words that arrived while the panel was hidden', async () => {
+      await begin('Welcome.');
+      await dictate();
+      await showAgain('And a queue.');
+      await eventually(async () => assert.equal(await answer().inputValue(), 'And a queue.'));
+    });
+
+    it('keeps them if the interviewer has ended the round meanwhile', async () => {
+      await begin('Thanks.\n{"do": "end"}');
+      await page.getByRole('region', { name: 'Review' }).waitFor();
+      await showAgain('And a queue.');
+      await hasSaid('And a queue.');
+    });
+
     it('keeps the last words when it goes on in writing', async () => {
       await begin();
       await dictate();

@@ -1,7 +1,6 @@
 /** Follows the dictation of a conversation's answer. Its last words arrive late, when the text box may be gone. */
 import { useLayoutEffect } from 'preact/hooks';
-import * as v from 'valibot';
-import { AnswerMessage } from '../../../src/shared/contract/messaging/answers.ts';
+import { listenToAnswer } from '../../kit/panel/answer-messages.ts';
 import { tellEditor } from '../../kit/panel/bridge.ts';
 
 export const ANSWER_FIELD = 'said';
@@ -19,17 +18,16 @@ function finish(): void {
 
 /** Call it in a component that outlasts the conversation. @param onText gets each new text of the answer */
 export function useDictation(onText: (text: string) => void): void {
-  useLayoutEffect(() => {
-    const receive = ({ origin, data }: MessageEvent<unknown>): void => {
-      if (origin !== window.origin || !v.is(AnswerMessage, data)) return;
-      if (data.kind !== 'answer' || data.field !== ANSWER_FIELD) return;
-      if (data.text !== undefined) onText(data.text);
-      if (data.status === 'listening' || data.status === 'finishing') isDictating = true;
-      else finish();
-    };
-    window.addEventListener('message', receive);
-    return () => window.removeEventListener('message', receive);
-  }, []);
+  useLayoutEffect(
+    () =>
+      listenToAnswer(ANSWER_FIELD, (message) => {
+        if (message.kind !== 'answer') return;
+        if (message.text !== undefined) onText(message.text);
+        if (message.status === 'listening' || message.status === 'finishing') isDictating = true;
+        else finish();
+      }),
+    [],
+  );
 }
 
 /** Stops the dictation, and resolves once its last words have arrived. Undefined if there is none. */

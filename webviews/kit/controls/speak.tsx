@@ -1,13 +1,9 @@
 /** *Speak*, the button with which an answer is dictated. It also serves the commands that need to know the answer. */
 import './speak.css';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import * as v from 'valibot';
-import {
-  AnswerMessage,
-  type AnswerRequest,
-  type AnswerStatus,
-} from '../../../src/shared/contract/messaging/answers.ts';
+import type { AnswerRequest, AnswerStatus } from '../../../src/shared/contract/messaging/answers.ts';
 import { SPEAK_KEY, SYSTEM_DICTATION } from '../accessibility/modifier.ts';
+import { listenToAnswer } from '../panel/answer-messages.ts';
 import { tellEditor } from '../panel/bridge.ts';
 import { Button } from './button.tsx';
 
@@ -48,20 +44,17 @@ export function Speak(props: SpeakProps) {
   };
   useLayoutEffect(() => {
     let isOpen = false;
-    const receive = ({ origin, data }: MessageEvent<unknown>): void => {
-      if (origin !== window.origin || !v.is(AnswerMessage, data)) return;
-      if (data.kind === 'press') return chooseBox() === latest.current.box ? ask(data.wish) : undefined;
-      if (data.field !== field) return;
-      isOpen = hasEditor(data.status);
-      setStatus(data.status);
-      setSilent(data.status === 'silent');
-      if (data.text === undefined) return;
-      heard.current.add(data.text);
-      latest.current.onText(data.text);
-    };
-    window.addEventListener('message', receive);
+    const stopListening = listenToAnswer(field, (message) => {
+      if (message.kind === 'press') return chooseBox() === latest.current.box ? ask(message.wish) : undefined;
+      isOpen = hasEditor(message.status);
+      setStatus(message.status);
+      setSilent(message.status === 'silent');
+      if (message.text === undefined) return;
+      heard.current.add(message.text);
+      latest.current.onText(message.text);
+    });
     return () => {
-      window.removeEventListener('message', receive);
+      stopListening();
       setStatus('closed');
       if (isOpen) ask('close');
     };

@@ -16,6 +16,7 @@ import {
   type PanelState,
   type WebviewMessage,
 } from '../../../src/shared/contract/messaging/protocol.ts';
+import { deliverAnswer } from './answer-messages.ts';
 import type { UnconfirmedInput } from './unconfirmed.ts';
 
 /**
@@ -241,7 +242,7 @@ class Connection<C extends PanelContract> implements Bridge<C> {
         return;
       case 'answer':
       case 'press':
-        return;
+        return deliverAnswer(message, this.state.value !== null);
     }
   }
 

@@ -16,6 +16,7 @@
  * The messages `answer` and `press` have listeners of their own, which validate them (answers.ts).
  */
 import * as v from 'valibot';
+import { AnswerMessage } from './answers.ts';
 import { ValueChange } from './changes.ts';
 
 /** Raise this when a message changes its format. A webview from an older version is then told to reload. */
@@ -72,7 +73,7 @@ export const HostMessage = v.variant('kind', [
     restore: v.optional(v.unknown()),
   }),
   v.object({ kind: v.literal('error'), id: RequestId, message: v.string() }),
-  v.object({ kind: v.picklist(['answer', 'press']) }),
+  ...AnswerMessage.options,
 ]);
 export type HostMessage = v.InferOutput<typeof HostMessage>;
 

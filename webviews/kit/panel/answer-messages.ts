@@ -1,0 +1,26 @@
+/** Passes the messages of the answer editor on to the fields of a page. */
+import type { AnswerMessage } from '../../../src/shared/contract/messaging/answers.ts';
+
+type Listener = (message: AnswerMessage) => void;
+
+const listeners = new Set<Listener>();
+/** The words that were dictated while the panel was hidden. They reach its next page before that page has any field. */
+let early: Extract<AnswerMessage, { kind: 'answer' }> | undefined;
+
+export function deliverAnswer(message: AnswerMessage, hasState: boolean): void {
+  if (!hasState && message.kind === 'answer') early = message;
+  for (const listener of listeners) listener(message);
+}
+
+/** Listens to a field's messages, and to every press of a command. @returns the function that stops listening */
+export function listenToAnswer(field: string, listener: Listener): () => void {
+  const own: Listener = (message) => {
+    if (message.kind === 'press' || message.field === field) listener(message);
+  };
+  if (early?.field === field) {
+    own(early);
+    early = undefined;
+  }
+  listeners.add(own);
+  return () => listeners.delete(own);
+}
