@@ -17,12 +17,12 @@ export interface Cue {
   readonly nodes: readonly NodeId[];
   /** The time from which the click is due, or null while the solution waits for a condition. */
   readonly dueAt: Micros | null;
-  readonly scope: NamedNodes;
+  readonly namedNodes: NamedNodes;
   /** The previous click, which the learner has already made. */
   readonly made?: Pick<Cue, 'action' | 'nodes'>;
 }
 
-const START: Cue = { index: 0, action: undefined, nodes: [], dueAt: 0, scope: new Map() };
+const START: Cue = { index: 0, action: undefined, nodes: [], dueAt: 0, namedNodes: new Map() };
 
 /** A solution's clicks and waits in order. A wait before anything else only picks a good moment, and is left out. */
 export function unroll(body: readonly Statement[]): Statement[] {
@@ -43,7 +43,7 @@ export function advanceCue<Message>(
   moment: Moment<Message>,
   now: Micros | undefined,
 ): Cue {
-  let { index, dueAt, scope, made } = before;
+  let { index, dueAt, namedNodes, made } = before;
   if (now !== undefined && isMade(before, moment)) {
     [index, dueAt] = [findClick(solution, index) + 1, now];
     made = { action: before.action, nodes: before.nodes };
@@ -51,20 +51,20 @@ export function advanceCue<Message>(
   for (let statement; (statement = solution[index]) && statement.kind !== 'act'; index++) {
     if (statement.kind === 'wait') dueAt = dueAt! + statement.time;
     if (statement.kind === 'name')
-      scope = new Map([...scope, [statement.name, resolve(statement.nodes, moment, scope)]]);
+      namedNodes = new Map([...namedNodes, [statement.name, resolve(statement.nodes, moment, namedNodes)]]);
     if (statement.kind !== 'await') continue;
-    const witnesses = now === undefined ? undefined : findWitnesses(statement.condition, moment, scope);
+    const witnesses = now === undefined ? undefined : findWitnesses(statement.condition, moment, namedNodes);
     dueAt = witnesses ? Math.max(dueAt ?? 0, now!) : null;
     if (!witnesses) break;
-    if (statement.as !== null) scope = new Map([...scope, [statement.as, witnesses]]);
+    if (statement.as !== null) namedNodes = new Map([...namedNodes, [statement.as, witnesses]]);
   }
   const click = solution[findClick(solution, index)];
   const action = click?.kind === 'act' ? click.action : undefined;
   const target = action && targetOf(action);
-  const nodes = target ? resolve(target, moment, scope) : [];
+  const nodes = target ? resolve(target, moment, namedNodes) : [];
   const hasSameNodes = nodes.length === before.nodes.length && nodes.every((node, at) => node === before.nodes[at]);
   const isSame = index === before.index && action === before.action && dueAt === before.dueAt && hasSameNodes;
-  return isSame ? before : { index, action, nodes, dueAt, scope, ...(made && { made }) };
+  return isSame ? before : { index, action, nodes, dueAt, namedNodes, ...(made && { made }) };
 }
 
 /** The index of the next click from a statement on, or the solution's length if none follows. */

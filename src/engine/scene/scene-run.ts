@@ -84,7 +84,7 @@ export class SceneRun<Message> implements Director {
   /** The current time: that of the last step, or later if the next step hasn't come yet. */
   time: Micros = 0;
   private readonly scene: Scene;
-  private readonly stage: SceneSetup<Message>;
+  private readonly setup: SceneSetup<Message>;
   private readonly groups: ReadonlyMap<string, NodeSet>;
   private readonly tallies: RunningTallies<Message>;
   private readonly clients: RunningClients;
@@ -103,7 +103,7 @@ export class SceneRun<Message> implements Director {
   /** @throws UserError for a scene that refers to something unknown */
   constructor(scene: Scene, setup: SceneSetup<Message>, seed: number) {
     this.scene = scene;
-    this.stage = setup;
+    this.setup = setup;
     this.groups = new Map(scene.groups.map(({ name, nodes }) => [name, nodes]));
     this.tallies = new RunningTallies(setup.system.nodes.length, setup.vocabulary.typeOf, mentionsBytes(scene));
     this.clients = new RunningClients(setup.vocabulary.history);
@@ -181,7 +181,7 @@ export class SceneRun<Message> implements Director {
 
   /** Reports what the run has put to the test. Call this when the scene has ended. */
   coverage(): SceneCoverage {
-    const { run, scene, stage } = this;
+    const { run, scene, setup } = this;
     const counts = tryOrUndefined(() => this.clients.counts()) ?? {};
     const taken = run.schedule.filter(({ at }) => at <= this.time);
     const claims = this.watched.flatMap(({ claim, index, watch }): Untested[] => {
@@ -189,7 +189,7 @@ export class SceneRun<Message> implements Director {
       if (why === undefined || this.failures.some((failure) => failure.claim === index)) return [];
       return [{ kind: 'claim', text: withReason(claim.text, why), claim: index }];
     });
-    const goals = stage.watched.filter(
+    const goals = setup.watched.filter(
       ({ id, due = -1 }) =>
         due >= scene.until && !run.hasReached(id) && !run.violations.some(({ property }) => property === id),
     );
@@ -210,12 +210,12 @@ export class SceneRun<Message> implements Director {
 
   /** Performs a scene's action, and returns the simulator's actions that it stands for now. */
   act(action: SceneAction, namedNodes: NamedNodes): readonly Action[] {
-    const circumstances = { ...this.state(), inFlight: () => this.head.messagesInFlight() };
-    const work = 'messages' in action ? 1 + Math.ceil(circumstances.inFlight().length / MESSAGES_PER_WORK) : 1;
-    const actions = resolveActions(action, circumstances, namedNodes);
+    const context = { ...this.state(), inFlight: () => this.head.messagesInFlight() };
+    const work = 'messages' in action ? 1 + Math.ceil(context.inFlight().length / MESSAGES_PER_WORK) : 1;
+    const actions = resolveActions(action, context, namedNodes);
     for (const each of actions) {
       this.spend(work);
-      if (each.kind === 'command') this.stage.checkCommand(each, this.told);
+      if (each.kind === 'command') this.setup.checkCommand(each, this.told);
       this.run.act(this.time, each);
       this.look();
     }
@@ -333,7 +333,7 @@ export class SceneRun<Message> implements Director {
     this.requireOperations();
     const violated = new Set(this.run.violations.map(({ property }) => property));
     // Monitors only look after a step, and a system in which every node has crashed takes none.
-    for (const goal of this.stage.watched) {
+    for (const goal of this.setup.watched) {
       const { id, due = Infinity } = goal;
       if (due >= time || violated.has(id) || this.run.hasReached(id)) continue;
       violated.add(id);
@@ -352,7 +352,7 @@ export class SceneRun<Message> implements Director {
       if (claim.claim.kind !== 'violated' || violated.has(claim.claim.property)) continue;
       const { property } = claim.claim;
       this.isBroken({ claim, index }, () =>
-        this.stage.watched.some(({ id }) => id === property)
+        this.setup.watched.some(({ id }) => id === property)
           ? 'It is not violated.'
           : 'It is not checked in this run. Progress is only checked after random faults, which the parameter "faults" turns on.',
       );
@@ -414,7 +414,7 @@ export class SceneRun<Message> implements Director {
   private readonly asked = (condition: Condition): Asked => ask(condition, this.moment(), NO_NAMES);
 
   private headlineOf(property: string): Pick<SceneFailure, 'headline'> {
-    const headline = this.stage.watched.find(({ id }) => id === property)?.headline;
+    const headline = this.setup.watched.find(({ id }) => id === property)?.headline;
     return headline === undefined ? {} : { headline };
   }
 
@@ -428,7 +428,7 @@ export class SceneRun<Message> implements Director {
 
   private state(): SceneState<Message> {
     const { groups, tallies, clients } = this;
-    return { nodes: this.head.nodes, vocabulary: this.stage.vocabulary, groups, tallies, clients };
+    return { nodes: this.head.nodes, vocabulary: this.setup.vocabulary, groups, tallies, clients };
   }
 
   private moment(): Moment<Message> {

@@ -35,7 +35,7 @@ const NO_NAMES: NamedNodes = new Map();
 
 /** A running strand. */
 export class Progressing {
-  readonly scope = new Map<string, readonly NodeId[]>();
+  readonly namedNodes = new Map<string, readonly NodeId[]>();
   /** What the strand waits for. It is undefined while the strand runs, and after it has ended. */
   private waitsFor: Pause | undefined;
   /** The nodes for which the awaited condition held; undefined while the strand still waits. */
@@ -46,7 +46,7 @@ export class Progressing {
 
   constructor(strand: Strand, director: Director) {
     if (strand.begin.kind === 'when' && strand.begin.again) this.occasions = new Occasions(strand.begin.condition);
-    this.steps = runStrand(strand, director, this.scope);
+    this.steps = runStrand(strand, director, this.namedNodes);
     this.goOn([]);
   }
 
@@ -66,7 +66,7 @@ export class Progressing {
     this.occasions?.notice(ask);
     const { waitsFor } = this;
     if (typeof waitsFor !== 'object' || 'until' in waitsFor || this.awaited) return;
-    const { holds, nodes } = ask(waitsFor.condition, this.scope);
+    const { holds, nodes } = ask(waitsFor.condition, this.namedNodes);
     if (holds === true) this.awaited = nodes;
   }
 

@@ -19,18 +19,18 @@ export type ProcessEffect =
 
 /** How a process reacted to one input. */
 export interface ProcessReaction {
-  /** The turn's effects, under the key that run files have. */
+  /** The reaction's effects, under the key that run files have. */
   readonly deeds: readonly ProcessEffect[];
   /** The state that the process showed afterwards; left out if it hasn't changed. */
   readonly shown?: unknown;
 }
 
 /** A process that knows what it has done in its life so far. */
-export interface TurnKeeper extends Process<unknown> {
-  listTurns(): readonly ProcessReaction[];
+export interface ReactionKeeper extends Process<unknown> {
+  listReactions(): readonly ProcessReaction[];
 }
 
-/** The turns of a node, life by life. */
+/** The reactions of a node, life by life. */
 type RecordedNode = readonly (readonly ProcessReaction[])[];
 
 export interface RunRecord {
@@ -65,7 +65,7 @@ interface Describe {
 /** Runs a process and records what it does. The process may use the store's cells but not its log. */
 export class RecordedProcess<Message> implements Process<Message> {
   private readonly process: Process<Message>;
-  private readonly turns: ProcessReaction[];
+  private readonly reactions: ProcessReaction[];
   private readonly describe: Describe;
   private deeds: ProcessEffect[] = [];
   private lastShown: unknown;
@@ -80,29 +80,29 @@ export class RecordedProcess<Message> implements Process<Message> {
     reactions: ProcessReaction[],
     describe: Describe,
   ) {
-    this.turns = reactions;
+    this.reactions = reactions;
     this.describe = describe;
     this.process = create(this.watched(context));
   }
 
   onStart(): void {
-    this.turn(() => this.process.onStart());
+    this.react(() => this.process.onStart());
   }
 
   onRestart(): void {
-    this.turn(() => this.process.onRestart());
+    this.react(() => this.process.onRestart());
   }
 
   onMessage(from: NodeId, message: Message): void {
-    this.turn(() => this.process.onMessage(from, message));
+    this.react(() => this.process.onMessage(from, message));
   }
 
   onTimer(name: string): void {
-    this.turn(() => this.process.onTimer(name));
+    this.react(() => this.process.onTimer(name));
   }
 
   onCommand(command: string): void {
-    this.turn(() => this.process.onCommand?.(command));
+    this.react(() => this.process.onCommand?.(command));
   }
 
   show(): unknown {
@@ -110,19 +110,19 @@ export class RecordedProcess<Message> implements Process<Message> {
   }
 
   /** Even if the process throws, the record has what it did before. */
-  private turn(work: () => void): void {
+  private react(work: () => void): void {
     try {
       work();
     } finally {
       const { deeds } = this;
       this.deeds = [];
-      this.turns.push({ deeds });
+      this.reactions.push({ deeds });
     }
     const shown = this.process.show?.();
     if (shown === this.lastShown) return;
     this.lastShown = shown;
     if (shown === undefined) return;
-    this.turns[this.turns.length - 1] = { ...this.turns.at(-1)!, shown: this.describe.shown(shown) };
+    this.reactions[this.reactions.length - 1] = { ...this.reactions.at(-1)!, shown: this.describe.shown(shown) };
   }
 
   private watched(context: Context<Message, unknown>): Context<Message, unknown> {
@@ -165,15 +165,15 @@ export class RecordedProcess<Message> implements Process<Message> {
   }
 }
 
-/** Replays one turn for each input, and does nothing once the record ends. */
-export class ReplayedProcess implements TurnKeeper {
+/** Replays one reaction for each input, and does nothing once the record ends. */
+export class ReplayedProcess implements ReactionKeeper {
   private readonly context: Context<unknown, unknown>;
-  private readonly turns: readonly ProcessReaction[];
+  private readonly reactions: readonly ProcessReaction[];
   private taken = 0;
 
   constructor(context: Context<unknown, unknown>, reactions: readonly ProcessReaction[]) {
     this.context = context;
-    this.turns = reactions;
+    this.reactions = reactions;
   }
 
   onStart(): void {
@@ -206,15 +206,15 @@ export class ReplayedProcess implements TurnKeeper {
 
   /** The state that the process showed last; undefined if it has shown nothing yet. */
   show(): unknown {
-    return this.turns.findLast(({ shown }, index) => index < this.taken && shown !== undefined)?.shown;
+    return this.reactions.findLast(({ shown }, index) => index < this.taken && shown !== undefined)?.shown;
   }
 
-  listTurns(): readonly ProcessReaction[] {
-    return this.turns.slice(0, this.taken);
+  listReactions(): readonly ProcessReaction[] {
+    return this.reactions.slice(0, this.taken);
   }
 
   private take(): void {
-    repeat(this.turns[this.taken++]?.deeds ?? [], this.context);
+    repeat(this.reactions[this.taken++]?.deeds ?? [], this.context);
   }
 }
 

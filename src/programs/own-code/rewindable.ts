@@ -4,7 +4,7 @@
  */
 import { typeOfMessage } from '../../engine/sim/plain-message.ts';
 import type { Context, NodeId } from '../../engine/sim/process.ts';
-import { repeat, type ProcessReaction, type TurnKeeper } from '../../engine/sim/recorded-process.ts';
+import { repeat, type ProcessReaction, type ReactionKeeper } from '../../engine/sim/recorded-process.ts';
 import { isSyncTimer } from '../../engine/sim/timer.ts';
 import { isGuestTimer } from '../../course/grader/realm/life.ts';
 import type { Realm } from '../../course/grader/realm/realm.ts';
@@ -127,7 +127,7 @@ function momentsUntil(moment: Moment): readonly Moment[] {
 }
 
 /** A node's program, as the engine runs it. */
-export class RewindableProgram implements ProgramProcess, TurnKeeper {
+export class RewindableProgram implements ProgramProcess, ReactionKeeper {
   private readonly instances: Instances;
   private readonly context: Context<EncodedMessage, unknown>;
   private moment: Moment;
@@ -182,7 +182,7 @@ export class RewindableProgram implements ProgramProcess, TurnKeeper {
     return this.moment.shown;
   }
 
-  listTurns(): readonly ProcessReaction[] {
+  listReactions(): readonly ProcessReaction[] {
     return momentsUntil(this.moment);
   }
 

@@ -10,7 +10,7 @@ export type ListedPath = readonly (string | undefined)[];
 
 export class CallGraph {
   readonly roles: Roles;
-  private readonly ways: readonly ListedPath[];
+  private readonly paths: readonly ListedPath[];
   private readonly leaving: ReadonlyMap<string, readonly Edge[]>;
   private readonly entering: ReadonlyMap<string, readonly Edge[]>;
   private readonly depths = new Map<string, number>();
@@ -18,7 +18,7 @@ export class CallGraph {
   private readonly showsAnswers: boolean;
 
   constructor(edges: readonly Edge[], roles: Roles, paths: readonly ListedPath[]) {
-    this.ways = paths;
+    this.paths = paths;
     this.roles = roles;
     this.leaving = groupBy(edges, ({ from }) => from);
     this.entering = groupBy(edges, ({ to }) => to);
@@ -41,7 +41,7 @@ export class CallGraph {
 
   /** Whether a comment says that requests go from one box straight to the other. */
   isOnWay(from: string, to: string): boolean {
-    return this.ways.some((way) => way.some((id, index) => id === from && way[index + 1] === to));
+    return this.paths.some((path) => path.some((id, index) => id === from && path[index + 1] === to));
   }
 
   into(id: string): readonly Edge[] {

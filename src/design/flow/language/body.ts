@@ -82,7 +82,7 @@ interface Fallible {
 
 /** The statements of a "finally:", and where an error in them leads. */
 interface Cleanup {
-  readonly sentences: readonly OutlineNode[];
+  readonly nodes: readonly OutlineNode[];
   readonly handler: Label | undefined;
 }
 
@@ -110,7 +110,7 @@ export class Body {
   private readonly transactions: Transactions;
   private readonly sqlConnections: SqlConnections;
   private readonly redisConnections: RedisConnections;
-  private sentences: readonly OutlineNode[] = [];
+  private nodes: readonly OutlineNode[] = [];
   private hasProblems = false;
   /** The cleanups around the current statement, the outermost first. */
   private cleanups: readonly Cleanup[] = [];
@@ -137,7 +137,7 @@ export class Body {
   /** Compiles a whole operation, which succeeds if it reaches its end. */
   compile(nodes: readonly OutlineNode[]): void {
     const { out } = this;
-    this.sentences = nodes;
+    this.nodes = nodes;
     out.silentStep(true).leads = true;
     this.block(nodes);
     out.source = { ...out.source, row: undefined };
@@ -194,7 +194,7 @@ export class Body {
       rest[0] = { ...next, text: next.text.replace(/\berr != nil\b/, `${result} == nil`) };
   }
 
-  /** @param rest the sentences after it, from which it takes its "else" or "catch" */
+  /** @param rest the nodes after it, from which it takes its "else" or "catch" */
   private compound(node: OutlineNode, rest: OutlineNode[]): void {
     const { text, children } = node;
     const loop = LOOP.test(text)
@@ -385,7 +385,7 @@ export class Body {
       throw new UserError(`"finally" nests at most ${MAX_CLEANUPS} deep.`, 'Merge the blocks.');
     const { children: nodes } = rest.splice(index, 1)[0]!;
     const [outer, handler, after] = [out.handler, out.label(), out.label()];
-    [out.handler, this.cleanups] = [handler, [...cleanups, { sentences: nodes, handler: outer }]];
+    [out.handler, this.cleanups] = [handler, [...cleanups, { nodes, handler: outer }]];
     this.tryBlock(children, rest);
     [out.handler, this.cleanups] = [outer, cleanups];
     this.block(nodes);
@@ -405,7 +405,7 @@ export class Body {
     const { handler, source } = out;
     for (let level = cleanups.length - 1; level >= depth; level--) {
       [out.handler, this.cleanups] = [cleanups[level]!.handler, cleanups.slice(0, level)];
-      this.block(cleanups[level]!.sentences);
+      this.block(cleanups[level]!.nodes);
     }
     [out.handler, out.source, this.cleanups] = [handler, source, cleanups];
   }
@@ -486,9 +486,9 @@ export class Body {
             `The race finder doesn't take "${sign}" before a command.`,
             'Put its result into a variable of its own first.',
           );
-        if (call) out.keepCount(call.handle, this.sentences);
+        if (call) out.keepCount(call.handle, this.nodes);
         if (value !== right && targets.length === 1 && !ADVISORY_LOCK.test(text))
-          completeResult(out, targets[0], this.sentences);
+          completeResult(out, targets[0], this.nodes);
         return;
       }
       if (!out.lookUp(text.split(' ')[0]!.toLowerCase())) refuseOtherCommands(text);
@@ -558,7 +558,7 @@ export class Body {
     if (out.isExpanding) return true;
     this.last = { step: out.steps.at(-1)!, target };
     if (target !== undefined) out.results.add(target);
-    if (target !== undefined) out.keepCount(target, this.sentences);
+    if (target !== undefined) out.keepCount(target, this.nodes);
     return true;
   }
 

@@ -203,12 +203,12 @@ export function readRedisCommand(context: RedisContext, parser: Parser): Written
 
 class OperandReader {
   readonly options: string[];
-  private readonly caller: RedisContext;
+  private readonly context: RedisContext;
   private readonly parser: Parser;
   private readonly syntax: Syntax;
 
   constructor(context: RedisContext, parser: Parser, syntax: Syntax) {
-    this.caller = context;
+    this.context = context;
     this.parser = parser;
     this.syntax = syntax;
     this.options = [...(syntax.implied ?? [])];
@@ -216,12 +216,12 @@ class OperandReader {
 
   name(): readonly [written: string, value: Expression] {
     const { tokens } = this.parser;
-    const isOperand = tokens.peek()?.kind === 'text' || this.caller.lookUp(tokens.peek()?.value ?? '') !== undefined;
+    const isOperand = tokens.peek()?.kind === 'text' || this.context.lookUp(tokens.peek()?.value ?? '') !== undefined;
     const isJoined = isOperand && ['+', '||'].includes(tokens.peek(1)?.value ?? '');
     const isCall = tokens.peek(1)?.value === '(' && tokens.peek(1)!.start === tokens.peek()!.end;
     if (isJoined || isCall) return [tokens.peek()!.value, this.parser.sum()];
     const written = tokens.word();
-    return [written, parseKey(written, this.caller, this.parser)];
+    return [written, parseKey(written, this.context, this.parser)];
   }
 
   /** What follows the key. A TTL comes last among the operands, wherever it was written. */
@@ -274,7 +274,7 @@ class OperandReader {
   private member(): Expression {
     const [written, text] = this.name();
     if (!this.syntax.command.startsWith('z')) return text;
-    const variable = this.caller.lookUp(written.toLowerCase());
+    const variable = this.context.lookUp(written.toLowerCase());
     if (variable && (variable.kind !== 'variable' || variable.index !== ROWS)) return variable;
     return written === 'now' ? this.parser.now(true) : text;
   }
@@ -286,9 +286,9 @@ class OperandReader {
     if (isLeftOut) return constant(1);
     const { kind, value } = tokens.peek() ?? tokens.fail();
     const isAlone = tokens.peek(1)?.kind !== 'symbol' && !['true', 'false', 'null', 'now'].includes(value);
-    if (kind !== 'name' || !isAlone || !this.caller.assume || this.caller.lookUp(value)) return this.parser.sum();
+    if (kind !== 'name' || !isAlone || !this.context.assume || this.context.lookUp(value)) return this.parser.sum();
     const word = tokens.word();
-    this.caller.assume(`No variable is called ${word}, so this is the text '${word}'.`);
+    this.context.assume(`No variable is called ${word}, so this is the text '${word}'.`);
     return constant(word);
   }
 

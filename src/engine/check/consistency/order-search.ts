@@ -56,7 +56,7 @@ interface Branch {
 }
 
 export class OrderSearch {
-  private readonly parts: PartitionedObject;
+  private readonly objects: PartitionedObject;
   private readonly plan: OrderPlan;
   private readonly meter: Meter;
   private readonly seen: SeenVectors;
@@ -72,7 +72,7 @@ export class OrderSearch {
 
   /** @param allowance memory for the explored configurations */
   constructor(objects: PartitionedObject, plan: OrderPlan, allowance: Allowance, meter: Meter) {
-    this.parts = objects;
+    this.objects = objects;
     this.plan = plan;
     this.meter = meter;
     const { sessions, isOwed } = plan;
@@ -106,7 +106,7 @@ export class OrderSearch {
 
   private isNew(): boolean {
     this.meter.states++;
-    if (this.parts.isFull) this.meter.giveUp();
+    if (this.objects.isFull) this.meter.giveUp();
     return this.seen.add(this.configuration, this.hash);
   }
 
@@ -120,7 +120,7 @@ export class OrderSearch {
       if (
         id === undefined ||
         !isOwed(id) ||
-        !this.parts.observes(id) ||
+        !this.objects.observes(id) ||
         this.after(id) === IMPOSSIBLE ||
         !this.isAllowed(id)
       )
@@ -178,7 +178,7 @@ export class OrderSearch {
   }
 
   private stateIndexOf(id: number): number {
-    return this.plan.sessions.length + this.parts.partOf(id);
+    return this.plan.sessions.length + this.objects.partOf(id);
   }
 
   private stateOf(id: number): number {
@@ -186,7 +186,7 @@ export class OrderSearch {
   }
 
   private after(id: number): number {
-    return this.parts.after(this.stateOf(id), id);
+    return this.objects.after(this.stateOf(id), id);
   }
 
   private isAllowed(id: number): boolean {

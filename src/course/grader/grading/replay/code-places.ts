@@ -14,7 +14,7 @@ export interface CodeFinder {
 }
 
 export class CodePlaces {
-  private readonly sources: CodeFinder;
+  private readonly finder: CodeFinder;
   /** The methods that began or ended in each step, such as `LamportClock.receive`. */
   private readonly steps = new Map<number, ReadonlySet<string>>();
   private present = new Set<string>();
@@ -22,7 +22,7 @@ export class CodePlaces {
   private readonly callers = new Map<string, Set<string>>();
 
   constructor(finder: CodeFinder) {
-    this.sources = finder;
+    this.finder = finder;
   }
 
   /** Forgets the calls of the checks between two steps. */
@@ -57,7 +57,7 @@ export class CodePlaces {
   }
 
   findDeclaration(method: string): CodePlace | undefined {
-    return this.sources.findDeclaration(method);
+    return this.finder.findDeclaration(method);
   }
 
   /**
@@ -66,7 +66,7 @@ export class CodePlaces {
    */
   lineAmong(lines: Lines): CodePlace | undefined {
     const frame = lines.find((line) => (this.callers.get(keyOf(line))?.size ?? 0) < 2) ?? lines.at(-1);
-    return frame && this.sources.placeOf(frame);
+    return frame && this.finder.placeOf(frame);
   }
 }
 

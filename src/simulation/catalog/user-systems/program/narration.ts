@@ -5,7 +5,7 @@
 import { counted } from '../../../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../../../shared/util/text.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
-import type { ProcessReaction, TurnKeeper } from '../../../../engine/sim/recorded-process.ts';
+import type { ProcessReaction, ReactionKeeper } from '../../../../engine/sim/recorded-process.ts';
 import { isSyncTimer } from '../../../../engine/sim/timer.ts';
 import type { Envelope, TraceEvent } from '../../../../engine/sim/trace.ts';
 import type { NarratedStep, Narration } from '../../kit/definition.ts';
@@ -30,7 +30,7 @@ const MAX_LISTED = 2;
 /** What is known of a node after a step. */
 interface Snapshot {
   readonly shown: unknown;
-  readonly turns: readonly ProcessReaction[];
+  readonly reactions: readonly ProcessReaction[];
   readonly timers: readonly string[];
 }
 
@@ -62,13 +62,13 @@ function narrateTurn(step: Step): Narration | undefined {
   const before = takeSnapshot(step, step.step - 1);
   const after = takeSnapshot(step, step.step);
   // The node is paused, or its code has thrown before.
-  if (!isStart && after.turns.length === before.turns.length) return undefined;
+  if (!isStart && after.reactions.length === before.reactions.length) return undefined;
   const disk = readDisk(step, before, after);
   const { role, fields } = compareStates(words, isStart ? after.shown : before.shown, after.shown);
   const state = isStart ? labelState(words, after.shown) : '';
   const actions = [
     describeChange({ role: undefined, fields }),
-    ...describeWrites(after.turns, disk),
+    ...describeWrites(after.reactions, disk),
     ...describeSends(step),
   ].filter(Boolean);
   return compose(`${describeInput(step, disk)}${role === undefined ? '' : `, and becomes ${role}`}`, [
@@ -96,7 +96,7 @@ function takeSnapshot({ simulatorAt, node: id }: Step, step: number): Snapshot {
   const node = simulatorAt(step).nodes[id]!;
   return {
     shown: shownBy(node),
-    turns: (node.life as TurnKeeper | null | undefined)?.listTurns() ?? [],
+    reactions: (node.life as ReactionKeeper | null | undefined)?.listReactions() ?? [],
     timers: node.timers().map(({ name }) => name),
   };
 }
@@ -104,12 +104,12 @@ function takeSnapshot({ simulatorAt, node: id }: Step, step: number): Snapshot {
 /** Syncs are numbered across restarts. That takes a visit to each earlier crash, so it's only done while one runs. */
 function readDisk(step: Step, before: Snapshot, after: Snapshot): DiskHistory {
   const { trace } = step;
-  if (![...before.timers, ...after.timers].some(isSyncTimer)) return readDiskHistory(after.turns);
+  if (![...before.timers, ...after.timers].some(isSyncTimer)) return readDiskHistory(after.reactions);
   const earlierSyncs = trace
     .inputsUntil(step.step - 1)
     .filter(({ kind, node }) => kind === 'crash' && node === step.node)
-    .flatMap(({ id }) => readDiskHistory(takeSnapshot(step, trace.stepOf(id) - 1).turns).syncs);
-  return readDiskHistory(after.turns, earlierSyncs.length);
+    .flatMap(({ id }) => readDiskHistory(takeSnapshot(step, trace.stepOf(id) - 1).reactions).syncs);
+  return readDiskHistory(after.reactions, earlierSyncs.length);
 }
 
 function describeInput({ events, name, nameOf, contentOf }: Step, { syncs }: DiskHistory): string {
@@ -138,11 +138,11 @@ function explainInput({ events, words, name, nameOf, contentOf }: Step): string 
   return explainMessage(words, contentOf(message), nameOf(from), name);
 }
 
-function describeWrites(turns: readonly ProcessReaction[], { syncs, unsynced }: DiskHistory): readonly string[] {
-  const keys = turns.at(-1)?.deeds.flatMap((effect) => (effect[0] === 'write' ? effect[1] : [])) ?? [];
+function describeWrites(reactions: readonly ProcessReaction[], { syncs, unsynced }: DiskHistory): readonly string[] {
+  const keys = reactions.at(-1)?.deeds.flatMap((effect) => (effect[0] === 'write' ? effect[1] : [])) ?? [];
   const written = new Map([...unsynced].filter(([key]) => keys.includes(key)));
   return [
-    ...syncs.filter(({ turn }) => turn === turns.length - 1).map((sync) => `begins ${labelSync(sync)}`),
+    ...syncs.filter(({ reaction }) => reaction === reactions.length - 1).map((sync) => `begins ${labelSync(sync)}`),
     ...(written.size > 0 ? [`writes ${labelWrites(written)} to its store`] : []),
   ];
 }

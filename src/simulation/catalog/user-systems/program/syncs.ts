@@ -12,8 +12,8 @@ export interface Sync {
   readonly number: number;
   /** The timer that ends the sync. */
   readonly timer: string;
-  /** The index of the turn in which it began. */
-  readonly turn: number;
+  /** The index of the reaction in which it began. */
+  readonly reaction: number;
   readonly writes: Writes;
 }
 
@@ -24,15 +24,15 @@ export interface DiskHistory {
 }
 
 /** @param earlierSyncs how many syncs the node began before this life */
-export function readDiskHistory(turns: readonly ProcessReaction[], earlierSyncs = 0): DiskHistory {
+export function readDiskHistory(reactions: readonly ProcessReaction[], earlierSyncs = 0): DiskHistory {
   const syncs: Sync[] = [];
   let writes = new Map<string, unknown>();
-  for (const [turn, { deeds }] of turns.entries())
+  for (const [reaction, { deeds }] of reactions.entries())
     for (const effect of deeds) {
       if (effect[0] === 'write') writes.set(effect[1], effect[2]);
       else if (effect[0] === 'sync' && !effect[1]) writes = new Map();
       else if (effect[0] === 'set-timer' && isSyncTimer(effect[1])) {
-        syncs.push({ number: earlierSyncs + syncs.length + 1, timer: effect[1], turn, writes });
+        syncs.push({ number: earlierSyncs + syncs.length + 1, timer: effect[1], reaction, writes });
         writes = new Map();
       }
     }
