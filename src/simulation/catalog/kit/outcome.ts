@@ -32,7 +32,7 @@ export function tellOutcome(
   const overlapping = others
     .filter(({ ended }) => ended > Math.max(latest!.began, action?.id ?? 0))
     // An earlier read may miss the latest write without being stale.
-    .map(({ title, ended }) => `${title}${ended < Infinity ? ', having begun earlier' : ''}.`);
+    .map(({ title, ended }) => `${title}.${ended < Infinity ? ' That request began earlier.' : ''}`);
   const present = [...overlapping, ...describeWaitingCommands(moment), ...consequences];
   const join = (...sentences: (string | undefined)[]): string => sentences.filter(Boolean).join(' ');
   if (latest && latest.ended >= (action?.id ?? 0))

@@ -126,7 +126,7 @@ describe('the situation of an Amazon service', () => {
       'dynamodb-inside',
       'app2 does "get stock" wait 1ms app1 does "set stock 1"',
       3000,
-      /App 2 read stock = nothing, having begun earlier/,
+      /App 2 read stock = nothing\. That request began earlier/,
     ],
     ['dynamodb-inside', 'pause app2 app2 does "get stock"', 2000, /1 command waits until/],
     ['s3-inside', 'partition app1 from the rest app1 does "put photo v1"', 6000, /PUT of v1 failed after 3 attempts/],
