@@ -1,10 +1,10 @@
 /** One click on a link cuts or mends each direction in a step of its own. They are told as one fact. */
-import type { NodeId } from '../../engine/sim/process.ts';
+import type { LinkEnds } from '../../engine/sim/network.ts';
 import type { TraceEvent, TraceView } from '../../engine/sim/trace.ts';
 import type { NameOf, Narration } from '../catalog/kit/definition.ts';
 import { toNarration } from '../catalog/kit/situation.ts';
 
-const endsOf = ({ payload }: TraceEvent) => payload as { readonly from: NodeId; readonly to: NodeId };
+const endsOf = ({ payload }: TraceEvent) => payload as LinkEnds;
 
 /** The partition that a cut belongs to, if the cut only restores an earlier one that the partition has replaced. */
 export function findPartitionOf(event: TraceEvent, trace: TraceView): TraceEvent | undefined {

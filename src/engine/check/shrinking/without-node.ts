@@ -1,4 +1,5 @@
 /** Adapts a script to a system with one node less. */
+import type { LinkEnds } from '../../sim/network.ts';
 import type { NodeId } from '../../sim/process.ts';
 import type { ActionScript, ScriptAction } from './script.ts';
 
@@ -62,10 +63,7 @@ function renameAction(
   }
 }
 
-function renameEnds<Ends extends { readonly from: NodeId; readonly to: NodeId }>(
-  ends: Ends,
-  rename: Rename,
-): Ends | undefined {
+function renameEnds<Ends extends LinkEnds>(ends: Ends, rename: Rename): Ends | undefined {
   const [from, to] = [rename(ends.from), rename(ends.to)];
   return from === undefined || to === undefined ? undefined : { ...ends, from, to };
 }

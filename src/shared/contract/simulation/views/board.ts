@@ -130,6 +130,8 @@ export const BoardArrow = v.object({
   endsNow: v.exactOptional(v.boolean()),
   /** Set if it stands for both directions, as a cut link does. */
   isHeadless: v.exactOptional(v.boolean()),
+  /** Set if it is no message, but the mark of a cut link. */
+  isCut: v.exactOptional(v.boolean()),
 });
 export type BoardArrow = v.InferOutput<typeof BoardArrow>;
 

@@ -10,6 +10,7 @@ import type {
 import type { Remark, Tone } from '../../../../shared/contract/simulation/views/tone.ts';
 import type { LogLabel, LogRow, LogView } from '../../../../shared/contract/simulation/views/log.ts';
 import { counted } from '../../../../shared/util/numbers.ts';
+import type { LinkEnds } from '../../../../engine/sim/network.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { listCutLinks } from '../outages.ts';
@@ -28,19 +29,17 @@ export interface BoardSketch<Message>
 /** More cuts than this would hide the picture. The cards still say who is cut off. */
 const MAX_CUTS = 6;
 
-/** The label of a cut link. */
-export const CUT = '✕ cut';
-
 export function boardView<Message>(moment: PicturedMoment<Message>, sketch: BoardSketch<Message>): BoardView {
   const { messages, arrows = [], legend = '', ...layout } = sketch;
   const { simulator } = moment;
-  const isDrawn = ({ from, to }: { readonly from: NodeId; readonly to: NodeId }): boolean =>
+  const isDrawn = ({ from, to }: LinkEnds): boolean =>
     from !== to && [from, to].every((id) => sketch.cards.some(({ node }) => node === id));
   const cuts = listCutLinks(moment)
     .filter(isDrawn)
     .slice(0, MAX_CUTS)
     .map(({ from, to }) => ({
-      ...arrow(idOf(from), idOf(to), 'bad', CUT, true),
+      ...arrow(idOf(from), idOf(to), 'bad', '✕ cut', true),
+      isCut: true,
       ...(simulator.network.isBlocked(to, from) && { isHeadless: true }),
     }));
   // The mark of a cut takes the place of the arrows on its link, also of those from a part of a node, such as a shard.

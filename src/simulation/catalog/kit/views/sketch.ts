@@ -13,7 +13,7 @@ import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../definition.ts';
 import { isCutOff, OUTAGE_KINDS } from '../outages.ts';
 import { describeFaults } from '../zoned-faults.ts';
-import { boardView, CUT, filledGrid, idOf, inGrid, nodeCard, type BoardSketch } from './board.ts';
+import { boardView, filledGrid, idOf, inGrid, nodeCard, type BoardSketch } from './board.ts';
 import { fadeBlocked, faded } from './fading.ts';
 import { listMentioned, type NarrationRules } from './mentions.ts';
 
@@ -49,25 +49,19 @@ export function buildSketch<Message>(
   const board = boardView(moment, { ...parts, cards, arrows: fadeBlocked(moment, cards, parts.arrows ?? []) });
   const isCut = ({ from, to }: BoardArrow): boolean =>
     board.arrows.some((each) => each.isDashed && [from, to].includes(each.from) && [from, to].includes(each.to));
-  const repairedAt = findRepair(moment);
   const paths = requests.map((request) => {
     const whole = pathOf(request);
     // The rest of a request that went through before the cut would seem to have done without that link.
     const wentThrough = (each: BoardArrow): boolean => isCut(each) && !hasLostOn(each, request);
     if (request.result && !needsSteps && whole.some(wentThrough)) return [];
-    const arrows = whole.filter(
+    const latest = whole.filter(
       (one, index, all) =>
         (one.from === one.to || !isCut(one)) &&
         all.findLastIndex(({ from, to }) => from === one.from && to === one.to) === index,
     );
+    const arrows = fadeBlocked(moment, cards, latest);
     // Arrows that only have numbers are the key to the list of steps, which stays after the request.
-    const isOver = request.result !== null && !needsSteps;
-    const isStranded = !needsSteps && isAnswerStranded(moment, request);
-    // Once the last fault has ended, what it has lost is history.
-    const isRepaired = !needsSteps && request.id < repairedAt;
-    return fadeBlocked(moment, cards, arrows).map((each) =>
-      isOver || (each.isDashed ? isRepaired : isStranded) ? faded(each, request.endsNow) : each,
-    );
+    return needsSteps ? arrows : fadePast(moment, request, arrows);
   });
   // The picture follows one request, so another client that still waits keeps only the arrow of its attempt.
   const waiting = requests.flatMap(({ client, result }, index) =>
@@ -100,6 +94,18 @@ export function buildSketch<Message>(
   };
 }
 
+/** Fades the arrows that are history: all of a request that is over, and some of one that still waits. */
+function fadePast(
+  moment: PicturedMoment<unknown>,
+  request: TracedRequest,
+  arrows: readonly BoardArrow[],
+): BoardArrow[] {
+  // A dashed arrow is a lost message, which matters until the last fault has ended.
+  const isPast = ({ isDashed }: BoardArrow): boolean =>
+    request.result !== null || (isDashed ? request.id < findRepair(moment) : isAnswerStranded(moment, request));
+  return arrows.map((each) => (isPast(each) ? faded(each, request.endsNow) : each));
+}
+
 /** The event that has ended the last fault, or -1 if a fault lasts, or the latest action was no repair. */
 function findRepair(moment: PicturedMoment<unknown>): number {
   const action = moment.trace.inputsUntil(moment.step).findLast(({ kind }) => kind !== 'command');
@@ -108,8 +114,8 @@ function findRepair(moment: PicturedMoment<unknown>): number {
 
 /** A cut's mark hides the arrows on its link, so it says itself that an open request has lost a message there. */
 function markLoss(mark: BoardArrow, request: TracedRequest | undefined): BoardArrow {
-  const hasLost = mark.text === CUT && request?.result === null && hasLostOn(mark, request);
-  return hasLost ? { ...mark, text: `${CUT}: lost`, isBold: true } : mark;
+  const hasLost = mark.isCut && request?.result === null && hasLostOn(mark, request);
+  return hasLost ? { ...mark, text: `${mark.text}: lost`, isBold: true } : mark;
 }
 
 /** Whether a request has lost a message on an arrow's link, in either direction. */
