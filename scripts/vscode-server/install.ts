@@ -41,9 +41,9 @@ export async function installServer(version: string): Promise<string> {
   return code;
 }
 
-/** The program and the first argument that start a server. Each runs on the Node that its VS Code ships with. */
-export async function serverCommand(version: string): Promise<[node: string, main: string]> {
-  const node = await installNode(version === oldestServer ? oldestNode : NODE_OF_NEWEST);
+/** The program and the first argument that start a server. By default, it runs on the Node that its VS Code ships with. */
+export async function serverCommand(version: string, node?: string): Promise<[node: string, main: string]> {
+  node ??= await installNode(version === oldestServer ? oldestNode : NODE_OF_NEWEST);
   return [node, path.join(await installServer(version), 'out/server-main.js')];
 }
 

@@ -58,7 +58,7 @@ const graceMilliseconds = 3000;
 
 /** Starts a server on a free port. Resolves once it is listening. */
 export async function startServer(options: ServerOptions): Promise<VSCodeServer> {
-  const [node, main] = await serverCommand(options.version);
+  const [node, main] = await serverCommand(options.version, options.node);
   const extensionsFolder = path.join(options.dataFolder, 'extensions');
   await mkdir(path.join(options.dataFolder, 'data/Machine'), { recursive: true });
   await mkdir(extensionsFolder, { recursive: true });
@@ -70,7 +70,7 @@ export async function startServer(options: ServerOptions): Promise<VSCodeServer>
   }
 
   const child = spawn(
-    options.node ?? node,
+    node,
     [
       main,
       ...[
