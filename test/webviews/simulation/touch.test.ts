@@ -140,8 +140,9 @@ describe('a simulator’s picture', () => {
     await button('More').click();
     await page.getByRole('menuitem', { name: 'View: sequence' }).waitFor();
     assert.deepEqual(await page.locator('.task button').allInnerTexts(), ['Ana: Set x to 2', 'Show me']);
-    const hidden = await page.locator('.picture-area').evaluate((area) => area.scrollHeight - area.clientHeight);
-    assert.equal(hidden, 0, 'The whole picture is in view.');
+    // The picture is laid out for the new width a few frames later.
+    const hidden = () => page.locator('.picture-area').evaluate((area) => area.scrollHeight - area.clientHeight);
+    await eventually(async () => assert.equal(await hidden(), 0, 'The whole picture is in view.'));
   });
 
   it('says that it waits when the learner’s own request reaches the breakpoint', async () => {
