@@ -82,7 +82,9 @@ describe('a producer whose Kinesis stream is down', () => {
 
 describe('the situation of an Amazon service', () => {
   for (const [system, steps, time, expected] of [
-    ['dynamodb-inside', 'crash c1 wait 8s restart c1', 16_000, /^All nodes are up/],
+    ['dynamodb-inside', 'crash c1 wait 8s restart c1', 16_000, /^All nodes are up.*C1 had been replaced by Storage C2/],
+    ['dynamodb-inside', 'crash c1 wait 8s restart c1 wait 8s pause app1', 17_000, /^(?!.*place back)App 1 is paused/],
+    ['dynamodb-inside', 'crash c1 wait 1s restart c1', 9000, /^(?!.*place back)All nodes are up/],
     ['dynamodb-inside', 'crash b1, c1', 4000, /have no quorum/],
     ['dynamodb-inside', 'crash a1', 2800, /can’t see when the old lease ends/],
     ['dynamodb { rate 2000, write-capacity 4000 }', 'app1 does "keys one-item"', 50_000, /throttles 1,000 of 2,000/],

@@ -1,11 +1,12 @@
 /** Says what has come of the latest request, and whether the partition can take writes. */
 import { counted, percent } from '../../../../shared/util/numbers.ts';
 import { FLEET, METADATA, ROUTERS } from './model/layout.ts';
-import type { InsideMessage } from './model/messages.ts';
+import type { InsideMessage, InsideNote } from './model/messages.ts';
 import { Metadata } from './model/metadata.ts';
 import { StorageFleet } from './model/storage-fleet.ts';
 import { StorageNode } from './model/storage-node.ts';
 import type { Narration, PicturedMoment } from '../../kit/definition.ts';
+import { notesUntil } from '../../kit/notes.ts';
 import { canTalk } from '../../kit/outages.ts';
 import { tellOutcome } from '../../kit/outcome.ts';
 import { toNarration } from '../../kit/situation.ts';
@@ -57,11 +58,28 @@ function describeOverload({ simulator: { nodes }, nameOf }: Moment): Narration |
 }
 
 function describeRepair(moment: Moment): string | undefined {
+  const { simulator, nameOf } = moment;
   const members = listMembers(moment);
-  const spare = moment.simulator.nodes.find(
-    ({ id, life }) => life instanceof StorageNode && life.state.copy && !members.includes(id),
+  const returned = findReturn(moment);
+  // A log replica that has given its place back may still get a part of the B-tree, but it replaces nobody.
+  const spare = simulator.nodes.find(
+    ({ id, life }) =>
+      life instanceof StorageNode && life.state.copy && !members.includes(id) && id !== returned?.member,
   );
-  return spare && `Autoadmin has chosen ${moment.nameOf(spare.id)} to replace a replica that had gone silent.`;
+  if (spare) return `Autoadmin has chosen ${nameOf(spare.id)} to replace a replica that had gone silent.`;
+  return returned && `${nameOf(returned.by)} had been replaced by ${nameOf(returned.member)}, and has its place back.`;
+}
+
+/** Finds the change by which a replaced replica has got its place back, unless a fault or a repair has followed it. */
+function findReturn(moment: Moment): Extract<InsideNote, { note: 'replaced' }> | undefined {
+  const { simulator, trace, step } = moment;
+  const changes = notesUntil<InsideNote>(moment).flatMap(({ note, event }) =>
+    note.note === 'replaced' ? { ...note, event } : [],
+  );
+  const last = changes.at(-1);
+  if (!last || roleOf(simulator.nodes[last.by]!) === 'log-replica') return undefined;
+  const isOutdated = trace.inputsUntil(step).some(({ kind, id }) => kind !== 'command' && id > last.event);
+  return !isOutdated && changes.some(({ member }) => member === last.by) ? last : undefined;
 }
 
 /** Says what a partition that can commit has left in reserve, if that is less than usual. */
