@@ -8,7 +8,7 @@ import { puzzle } from '../simulation/playground/scenes.ts';
 import { lessonOf } from './figure-lesson.ts';
 import { panelOpener } from './panels.ts';
 import { scenarioOf } from './simulation/panel.ts';
-import { UNDER_WAY } from './visits/home.ts';
+import { setup, UNDER_WAY } from './visits/home.ts';
 
 describe('the Home panel', () => {
   const open = panelOpener();
@@ -25,6 +25,21 @@ describe('the Home panel', () => {
     await until(() => asked.length > 0, 'the extension is asked');
     assert.deepEqual([asked, await panel.page.getByRole('button').count()], [['prepare'], 3]);
     await panel.audit();
+  });
+
+  it('keeps a half-filled setup for the next page, and saves it on Enter', async () => {
+    const saved = [];
+    const methods = { setUp: async (values) => (saved.push(values), null) };
+    const model = { state: async () => ({ welcome: null, setup }), restoreData: () => null, methods };
+    const first = await open({ panel: 'home', contract: homeContract, model });
+    await first.page.getByRole('radio', { name: 'Amazon' }).check();
+    await first.page.getByLabel('Interview date').fill('2026-02-19');
+    await until(() => JSON.stringify(first.kept()).includes('2026-02-19'), 'the date is kept');
+    const { page } = await open({ panel: 'home', contract: homeContract, model, kept: first.kept() });
+    await page.getByLabel('Interview date').press('Enter');
+    await until(() => saved.length > 0, 'the plan is saved');
+    const chosen = { company: 'Amazon', rounds: ['design', 'behavioral'], date: '2026-02-19' };
+    assert.deepEqual(saved, [{ ...setup.values, ...chosen }]);
   });
 
   it('lets a newcomer play the first level in place', async () => {

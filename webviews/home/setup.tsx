@@ -1,8 +1,9 @@
 /** The form in which a learner sets their plan up. */
 import './setup.css';
-import { useState } from 'preact/hooks';
-import type { PlanSetup, SetupState } from '../../src/shared/contract/course/home.ts';
+import { PlanSetup, type SetupState } from '../../src/shared/contract/course/home.ts';
+import { submitOnEnter } from '../kit/accessibility/enter.ts';
 import { Button } from '../kit/controls/button.tsx';
+import { useUnconfirmed } from '../kit/panel/unconfirmed.ts';
 import type { Act } from './link.tsx';
 
 type Choice<Value> = readonly [value: Value, label: string, detail?: string, isFixed?: boolean];
@@ -34,9 +35,9 @@ interface SetupProps extends Pick<SetupState, 'setup'> {
 }
 
 export function Setup({ setup: { companies, today, cancel, ...setup }, onSave, act }: SetupProps) {
-  const [values, setValues] = useState(setup.values);
-  const change = (changes: Partial<PlanSetup>): void => setValues({ ...values, ...changes });
-  const { company, rounds, level, date, minutes } = values;
+  const draft = useUnconfirmed('setup', PlanSetup, setup.values);
+  const change = (changes: Partial<PlanSetup>): void => void (draft.value = { ...draft.value, ...changes });
+  const { company, rounds, level, date, minutes } = draft.value;
   const chooseCompany = (name: string): void =>
     change({ company: name, rounds: companies.find((each) => each.name === name)?.rounds ?? rounds });
   const isAlwaysBehavioral = companies.some((each) => each.name === company && each.isAlwaysBehavioral);
@@ -47,11 +48,11 @@ export function Setup({ setup: { companies, today, cancel, ...setup }, onSave, a
   );
   const save = (event: Event): void => {
     event.preventDefault();
-    if (rounds.length > 0) onSave(values);
+    if (rounds.length > 0) onSave(draft.value);
   };
   return (
     <main class="home">
-      <form class="setup" onSubmit={save}>
+      <form class="setup" onKeyDown={submitOnEnter} onSubmit={save}>
         <h1>Set up your plan</h1>
         {companies.length > 0 && (
           <Choices

@@ -37,7 +37,7 @@ const modules = [
 ];
 const standing = { tallies: modules, folded: { title: 'Practice', tallies: [] } };
 
-const setup = {
+export const setup = {
   values: { company: '', rounds: ['design'], level: 'senior', date: '', minutes: 60 },
   companies: [{ name: 'Amazon', rounds: ['design', 'behavioral'], isAlwaysBehavioral: true }],
   today: '2026-01-29',
