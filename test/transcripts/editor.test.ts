@@ -105,7 +105,6 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     await editor.install(filesWith());
     yield* editor.runs('designDrills');
     yield* briefly(editor.asks('open', { id: 'sample/order/likes/seat' }));
-    await until(() => editor.parts.panels.drill.opened.length > 0, 'the drill is open');
     yield* briefly(editor.runs('search', 'type races drill', 'Races: One seat'));
     yield* briefly(move('give-up'));
     yield* briefly(move('go-on'));

@@ -391,6 +391,9 @@ export class Editor {
 }
 
 async function* lookAt(panel: FakePanel, { page, changes, run }: Seen): AsyncIterable<string> {
+  // A panel that opens in the background may have no page yet. Whether it has one by now depends on the machine's load.
+  await until(() => panel.isClosed || panel.webview.html !== '', `“${panel.title}” has its page`);
+  if (panel.isClosed) return;
   const { html, options } = panel.webview;
   const lines: string[] = [];
   if (!html.includes('<script')) {
