@@ -10,7 +10,6 @@ import type { Latency } from '../../src/shared/contract/simulation/simulation.ts
 
 import { filesWith } from '../course/drills/sample.ts';
 import { SPOKEN } from '../course/practice/spoken.ts';
-import { until } from '../harness/until.ts';
 import { fakeModel, type FakeMessage } from '../hosts/vscode/fake.ts';
 import {
   CLOCKS,
