@@ -100,10 +100,11 @@ function fadePast(
   request: TracedRequest,
   arrows: readonly BoardArrow[],
 ): BoardArrow[] {
+  const isOver = request.result !== null;
   // A dashed arrow is a lost message, which matters until the last fault has ended.
-  const isPast = ({ isDashed }: BoardArrow): boolean =>
-    request.result !== null || (isDashed ? request.id < findRepair(moment) : isAnswerStranded(moment, request));
-  return arrows.map((each) => (isPast(each) ? faded(each, request.endsNow) : each));
+  const areLossesPast = isOver || request.id < findRepair(moment);
+  const areOthersPast = isOver || isAnswerStranded(moment, request);
+  return arrows.map((each) => ((each.isDashed ? areLossesPast : areOthersPast) ? faded(each, request.endsNow) : each));
 }
 
 /** The event that has ended the last fault, or -1 if a fault lasts, or the latest action was no repair. */
