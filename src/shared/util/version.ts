@@ -1,2 +1,2 @@
 /** The product's version, as in package.json. Packs, stored files and the engine have versions of their own. */
-export const PRODUCT_VERSION = '0.11.0';
+export const PRODUCT_VERSION = '0.12.0';
