@@ -27,6 +27,9 @@ export interface StoreIdentity {
 
 const VERSION = String.raw`(?:v|version )?(\d+(?:\.(?:\d+|x))*)\+?(?![\w.])`;
 
+/** The size of a queue's cluster, which changes none of its guarantees. A single broker would, so it's left over. */
+const BROKERS = /(?<![\w.:=-])(?:[2-9]|[1-9]\d+) (?:brokers|nodes|servers)\b/i;
+
 const isQueue = (kind: Kind): boolean => KINDS[kind].behavior === 'queue';
 
 /**
@@ -50,6 +53,7 @@ export function takeIdentity(text: LabelText, drawn?: Kind): StoreIdentity {
   );
   const hasNoun = text.take(STORE_NOUNS) !== undefined;
   if (kinds) text.take(CONTAINERS);
+  if (kind && isQueue(kind)) text.take(BROKERS);
   text.take(VENDORS);
   return { product, host: hosts[0], foreign: foreign?.name, kind: kind ?? (hasNoun ? 'database' : undefined) };
 }
