@@ -65,7 +65,7 @@ export class OwnAnswers implements Disposable {
       written.keep(key, text),
       asked.question.kind === 'design' && written.keep(attachmentKeyOf(key, 'design'), design),
     ]);
-    await written.keepDraft(key, undefined);
+    await this.replaceDraft(key, undefined);
   }
 
   draftOf(asked: AskedQuestion): AnswerDraft | undefined {
@@ -80,10 +80,7 @@ export class OwnAnswers implements Disposable {
     const key = keyOf(asked);
     this.saveSoon(key, async () => {
       const known = [{ text: '' }, this.handedIn(asked) ?? { text: '' }].map(digestOfAnswer);
-      const kept = known.includes(digestOfAnswer(draft)) ? undefined : draft;
-      const displaced = this.keepForeignDraft(key);
-      this.ownDrafts.set(key, kept);
-      await Promise.all([displaced, this.stored.keepDraft(key, kept)]);
+      await this.replaceDraft(key, known.includes(digestOfAnswer(draft)) ? undefined : draft);
     });
   }
 
@@ -121,6 +118,12 @@ export class OwnAnswers implements Disposable {
   private get written(): WrittenAnswers {
     this.save();
     return this.stored;
+  }
+
+  private async replaceDraft(key: string, draft: AnswerDraft | undefined): Promise<void> {
+    const displaced = this.keepForeignDraft(key);
+    this.ownDrafts.set(key, draft);
+    await Promise.all([displaced, this.stored.keepDraft(key, draft)]);
   }
 
   /** Another page may show the same question. What was typed there since becomes an earlier version. */

@@ -26,4 +26,18 @@ describe('a draft that two pages show', () => {
     assert.deepEqual(earlier(), ['A long answer']);
     for (const page of [one, other]) page.dispose();
   });
+
+  it("keeps one page's words as an earlier version once the other page hands in", async () => {
+    const { storage, earlier } = computer();
+    const written = new WrittenAnswers(storage.answers, undefined, storage);
+    const [one, other] = [1, 2].map(() => new OwnAnswers(createFake().vscode, written));
+    other.typeDraft(asked, { text: 'Short', design: '' });
+    assert.equal(other.draftOf(asked).text, 'Short');
+    assert.equal(one.draftOf(asked).text, 'Short');
+    one.typeDraft(asked, { text: 'Short, and then long', design: '' });
+    assert.equal(one.draftOf(asked).text, 'Short, and then long');
+    await other.handIn(asked, { kind: 'text', text: 'Short' });
+    assert.deepEqual([earlier(), one.draftOf(asked)], [['Short, and then long'], undefined]);
+    for (const page of [one, other]) page.dispose();
+  });
 });
