@@ -64,9 +64,9 @@ function withoutFences(lines: readonly string[]): readonly string[] {
   return isProse ? fenced : lines.map((line) => (FENCE.test(line) ? '' : line));
 }
 
-/** A sentence may begin with "Never" too, but it has no colon, comparison or call. */
+/** A sentence may begin with "Never" too, but it has no colon right after that word, and no comparison or call. */
 function isPartOfFlow(line: string): boolean {
-  return /^stores?:/i.test(line) || isEffectLine(line) || (INVARIANT.test(line) && /[:=<>(]/.test(line));
+  return /^stores?:/i.test(line) || isEffectLine(line) || (INVARIANT.test(line) && /^\w+ ?:|[=<>]|\w\(/.test(line));
 }
 
 function listedIn(lines: readonly string[]): readonly ListedBox[] {
