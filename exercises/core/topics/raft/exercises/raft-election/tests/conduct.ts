@@ -149,10 +149,14 @@ export function failToRun(t: Grading, node: number, history: History): never {
   return fail(changed, 'comes up', 'Does onStart() set an election timer of 150 to 300 ms?');
 }
 
-/** @param question asks whether the turn has set the timer, which is in doubt only if no timer fires afterward */
+/** @param question asks whether the turn has set the timer, which is in doubt unless one fires like an election timer */
 function timerHint(since: Turn, question: string, history: History): string {
-  const later = history.turnsOf(since.node).filter(({ now }) => now - since.now >= SHORTEST_WAIT);
+  const turns = history.turnsOf(since.node).filter(({ step }) => step > since.step);
+  const later = turns.filter(({ now }) => now - since.now >= SHORTEST_WAIT);
   const timeout = later.find(({ cause }) => cause === 'timer');
+  // A timer that has fired sooner too may be the heartbeat's, or one that polls a deadline.
+  if (timeout && timeout !== turns.find(({ cause }) => cause === 'timer'))
+    return `Its timers go on firing, but no term begins. ${question} If so, follow that timer through onTimer().`;
   if (timeout)
     return `A timer fires ${Math.round(timeout.now - since.now)} ms later, but no term begins. When the election timeout ends, a follower or a candidate starts the next term and asks for votes.`;
   const { got } = later.findLast((turn) => turn.got) ?? {};

@@ -223,6 +223,6 @@ function heartbeatHint(win: Election, timeout: Turn, history: History): string {
   const silence = Math.round(timeout.now - last.now);
   if (silence < SHORTEST_WAIT) return `${rule} This one sent its last message ${silence} ms ago.`;
   return turns.some(({ cause, step }) => cause === 'timer' && step > last.step)
-    ? `${rule} A timer of this one has fired, but sent nothing. Follow it through onTimer(), which gets the tag that the timer was set with.`
+    ? `${rule} A timer of this one has fired, but sent nothing. If it's the heartbeat's, follow it through onTimer(), which gets the tag that the timer was set with. If it's another, set the heartbeat's again, because a timer fires only once.`
     : `${rule} This one has sent nothing for ${silence} ms, and none of its timers has fired in that time. A timer fires only once.`;
 }

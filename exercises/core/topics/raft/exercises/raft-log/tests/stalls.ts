@@ -192,7 +192,7 @@ function heartbeatHint(leader: Server, last: Sending, turns: readonly Turn[], tr
   const rule = 'A leader sends every follower an AppendEntries every 50 ms, whether or not the last one was answered.';
   const later = turns.filter(({ step }) => step > last.turn.step);
   if (later.some(({ cause }) => cause === 'timer'))
-    return `${rule} A timer of this one has fired, but sent nothing. Follow it through onTimer().`;
+    return `${rule} A timer of this one has fired, but sent nothing. If it's the heartbeat's, follow it through onTimer(). If it's another, set the heartbeat's again, because a timer fires only once.`;
   const beats = turns.filter(
     ({ cause, after, sent }) => cause === 'timer' && after && isLeader(after) && sent.length > 0,
   );
