@@ -110,7 +110,7 @@ function recordNote({ claims, stretches, attempts }: Leadership, note: InsideNot
 const nameAttempt = ({ op }: Call['command'], attempt: number): string =>
   `${op === 'get' ? 'read' : 'write'}, attempt ${attempt}`;
 
-/** The latest outcomes. An attempt that was retried goes first, so that retries don't crowd out other requests. */
+/** The latest outcomes. An attempt that was retried is left out first, so that retries don't crowd out other requests. */
 function pickOutcomes(outcomes: readonly Outcome[]): readonly Outcome[] {
   const isRetried = ({ client, attempt }: Outcome, index: number): boolean =>
     (outcomes.slice(index + 1).find((later) => later.client === client)?.attempt ?? 0) > attempt;
@@ -143,7 +143,8 @@ export function listPhases(moment: TracedMoment<InsideMessage>): Phase[] {
     ...(index === shown.length - 1 && stretch.status !== 'leads' && { since: stretch.from }),
     outcomes: pickOutcomes(stretch.outcomes).map(({ client, attempt, text, tone }, at, all) => {
       // A retry beside its earlier attempt has no room to repeat whose request it is.
-      const isRetry = all[at - 1]?.client === client && all[at - 1]!.attempt < attempt;
+      const before = all[at - 1];
+      const isRetry = before?.client === client && before.tone === 'bad' && before.attempt < attempt;
       return { text: isRetry ? `attempt ${attempt}` : `${moment.nameOf(client)}’s ${text}`, tone };
     }),
   }));
