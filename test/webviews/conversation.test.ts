@@ -153,7 +153,7 @@ describe('an interview with a language model', () => {
 
   it('renders formulas, and leaves prices, code and invalid TeX as they are', async () => {
     const formulas = String.raw`$\frac{10^9}{86{,}400}$, \(n_1 * n_2 * 3\), \[x^2\] and $$a - b$$`;
-    const others = String.raw`It costs $5-$10, or $5 ($60 a year), with $set and $inc. 500*20 = 10000, and n*4. $\nonsense{$ stays.`;
+    const others = String.raw`It costs $5-$10, or $5 ($60 a year), with $set and $inc. 500*20 = 10000, 0.1%*24*365, and n*4. $\nonsense{$ stays.`;
     await begin(`$$c\n= d$$\n\n${formulas}\n\n${others} So does \`$x$\`.`);
     await page.locator('.said math').nth(4).waitFor();
     assert.deepEqual(await page.locator('.said annotation').allTextContents(), [

@@ -3,6 +3,7 @@ import { toSpokenText } from '#webviews/kit/text/spoken-text.ts';
 
 describe('the text that is read aloud', () => {
   for (const [written, spoken] of [
+    ['Use `$set` or `$inc`.', 'Use $set or $inc.'],
     ['500*20 = 10000, and 3*4*5 = 60.', '500 times 20 = 10000, and 3 times 4 times 5 = 60.'],
     ['**500 * 20** or (1+2)*n or 5% * load', '500 times 20 or (1+2) times n or 5% times load'],
     ['2**10 or 10^9', '2 to the power of 10 or 10 to the power of 9'],

@@ -7,26 +7,22 @@ import { getDefaults, Lexer, type MarkedToken, type Token, type Tokens } from 'm
 import { createContext, type ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { Formula, type FormulaProps } from './formula.tsx';
+import { FORMULA } from './tex-delimiters.ts';
 import './markdown.css';
 
 type TextToken = MarkedToken | (FormulaProps & { readonly type: 'formula' });
 
-/**
- * The delimiters that models use for TeX. A single dollar sign follows Pandoc's rule, so that prices stay text: no
- * space on its inner side, and nothing alphanumeric after the closing one.
- */
-const FORMULA =
-  /^(?:\$\$([^$`]+)\$\$|\\\[([^`]+?)\\\]|\\\(([^`]+?)\\\)|\$(?!\s)((?:\\.|[^$`\\\n])+)(?<![\s(])\$(?![\p{L}\d]))/u;
+const LEADING_FORMULA = new RegExp(`^(?:${FORMULA.source})`, 'u');
 
 function readFormula(text: string): (FormulaProps & { type: 'formula' }) | undefined {
-  const [raw, inTwoDollars, inBrackets, inParentheses, inDollars] = FORMULA.exec(text) ?? [];
+  const [raw, inTwoDollars, inBrackets, inParentheses, inDollars] = LEADING_FORMULA.exec(text) ?? [];
   if (raw === undefined) return undefined;
   const display = inTwoDollars ?? inBrackets;
   return { type: 'formula', raw, tex: display ?? inParentheses ?? inDollars!, isDisplay: display !== undefined };
 }
 
 /** A star between two operands multiplies, as in 100*24*365, and emphasizes nothing. */
-const PRODUCT = /[\p{L}\d)](?:\*[\p{L}\d(])+/u;
+const PRODUCT = /[\p{L}\d)%](?:\*[\p{L}\d(])+/u;
 
 function readProduct(text: string): Tokens.Text | undefined {
   const { 0: raw, index } = PRODUCT.exec(text) ?? {};

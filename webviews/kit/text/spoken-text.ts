@@ -1,8 +1,6 @@
 /** Turns a reply's Markdown and formulas into what a voice should say. */
 import { Lexer, type MarkedToken, type Token } from 'marked';
-
-/** TeX between its delimiters. The dollars of "$5 or $10" are none, because the second has a digit after it. */
-const FORMULA = /\$\$([^$]+)\$\$|\$(?=\S)([^$\n]*[^$\s])\$(?!\d)|\\\((.+?)\\\)|\\\[(.+?)\\\]/gsu;
+import { FORMULA } from './tex-delimiters.ts';
 
 const TEX_WORDS: Readonly<Record<string, string>> = {
   times: 'times',
