@@ -22,6 +22,7 @@ export function homeContent(services: HomeServices, before?: unknown): PanelCont
   const actions = new HomeActions(vscode, services.next);
   const { methods, figureOf } = hostLevel(services, actions, disposables);
   let isSettingUp = before === SETUP;
+  let hasShownLevel = false;
   const showSetup = async (isShown: boolean): Promise<void> => {
     isSettingUp = isShown;
     changed.fire();
@@ -48,7 +49,10 @@ export function homeContent(services: HomeServices, before?: unknown): PanelCont
         return 'plans' in student ? student : { ...(await buildPlan()), ...student };
       }
       if (hasAskedForPlan(progress.current) || catalog.topics.length === 0) return buildPlan();
-      return buildWelcome(services, catalog, actions, { figureOf, showSetup: () => showSetup(true) });
+      const page = { hasShownLevel, figureOf, showSetup: () => showSetup(true) };
+      const state = await buildWelcome(services, catalog, actions, page);
+      hasShownLevel = state.welcome.level !== null;
+      return state;
     },
     methods: {
       ...methods,

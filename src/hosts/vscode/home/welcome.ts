@@ -1,6 +1,6 @@
 /** Home for a learner who hasn't said yet what brings them here. */
 import type { PuzzleLevel } from '#course/pack/levels.ts';
-import { hasOnlyPlayed, levelKey } from '#course/progress/levels.ts';
+import { levelKey } from '#course/progress/levels.ts';
 import { itemState, lessonKey } from '#course/progress/progress.ts';
 import { withPlan } from '#course/progress/students.ts';
 import type { WelcomeState } from '#shared/contract/course/home.ts';
@@ -13,6 +13,7 @@ import type { HomeServices } from './services.ts';
 const MORE_PRACTICE = ['codingExercises', 'findRace', 'drawDesign'] as const;
 
 interface Page {
+  readonly hasShownLevel: boolean;
   figureOf(level: PuzzleLevel): Promise<LevelFigure>;
   showSetup(): Promise<void>;
 }
@@ -27,7 +28,7 @@ export async function buildWelcome(
   const { current } = progress;
   const first = firstLevelOf(catalog);
   // The level stays on the page right after it's won, for its explanation and the replay.
-  const showsLevel = first && (itemState(current, levelKey(first)) !== 'done' || hasOnlyPlayed(current, first));
+  const showsLevel = first && (itemState(current, levelKey(first)) !== 'done' || page.hasShownLevel);
   const hasWritten = Object.keys(written.all).length > 0 || work.all().length > 0;
   const latest = hasWritten ? (await import('./interviews.ts')).listLatestLinks(services, actions, catalog) : [];
   const learn = async (): Promise<void> => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { recordGrade, NO_PROGRESS } from '#course/progress/progress.ts';
+import { lessonKey, recordGrade, recordStart, NO_PROGRESS } from '#course/progress/progress.ts';
 import { Catalog } from '#hosts/vscode/course/catalog.ts';
 import { NextStep } from '#hosts/vscode/course/next-step.ts';
 import { PlanService } from '#hosts/vscode/course/plan-service.ts';
@@ -147,13 +147,16 @@ describe('the first visit to Home', () => {
     const written = { all: {} };
     const plan = new PlanService({ ...services, written }, createMemento());
     const next = new NextStep(services.vscode, services.course, services.progress, plan);
-    const home = homeContent({ ...services, plan, next, written, work: { all: () => [] } });
+    const openHome = () => homeContent({ ...services, plan, next, written, work: { all: () => [] } });
+    const home = openHome();
+    await services.progress.update((before) => recordStart(before, lessonKey(TOPIC), 1));
     const { target, title } = (await home.state()).welcome.level;
     assert.equal(title, 'Your first puzzle: Easy');
     const { input } = (await home.methods.openFigure({ target })).play;
     await home.methods.askFigure({ target, method: 'choose', params: { ...input, choices: ATTACK } });
     assert.equal((await home.state()).welcome.level.target, target);
     assert.equal(labels(await home.methods.openFigure({ target })).at(-1), 'All puzzles (1 of 2 solved)');
+    assert.equal((await openHome().state()).welcome.level, null);
   });
 });
 
