@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { chooseBaseline, fitOpenTasks, withPutBack } from '#course/plan/baseline.ts';
-import { listSlots } from '#course/plan/schedule.ts';
+import { fit, listSlots } from '#course/plan/schedule.ts';
 import { NO_PROGRESS } from '#course/progress/progress.ts';
 
 /** "a30" is a lesson of 30 minutes. An ID that begins with "m" is a mock, one with "s" a story, and "qa3" is a question on the lesson "a". */
@@ -138,4 +138,11 @@ describe('a short task that is put back', () => {
       '1: a50',
       '2: d40 qd3',
     ]));
+
+  it('never comes after a question on it, if it is a lesson', () => {
+    const slots = listSlots([session(1, 'a40 d20 qd5 b40 c20')]);
+    const [a, lesson, question, b, c] = slots;
+    const laidOut = fit(slots, [[a, b, c], [lesson], [question]], period(3), [lesson]);
+    assert.deepEqual(show(laidOut), ['0: a40', '1: b40', '2: c20 d20']);
+  });
 });
