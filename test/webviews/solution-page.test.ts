@@ -79,4 +79,22 @@ describe('the page of a worked solution', () => {
     const { page } = await show({ goTo: { followUp: 1, askedAt: 1 } });
     await page.locator('.follow-ups > div:nth-of-type(2) .follow-up:focus').waitFor();
   });
+
+  it('lets the arrow keys pass the follow-ups after such a search', async () => {
+    const { page } = await show({ goTo: { followUp: 1, askedAt: 1 } });
+    await page.getByRole('tab', { name: 'Common mistakes' }).click();
+    for (const name of ['Follow-ups', 'Rubric']) {
+      await page.keyboard.press('ArrowRight');
+      await page.locator('[role=tab][aria-selected=true]:focus', { hasText: name }).waitFor();
+    }
+  });
+
+  it('keeps the focus on the button that leads to the next solution', async () => {
+    const { page, button, questions } = await show();
+    await button('Next solution').focus();
+    for (const { title } of questions.slice(1, 3)) {
+      await page.keyboard.press('Enter');
+      await page.getByRole('heading', { name: title, exact: true }).waitFor();
+    }
+  });
 });

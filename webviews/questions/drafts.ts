@@ -62,11 +62,14 @@ const Look = v.object({
     {},
   ),
   tab: v.optional(v.string()),
+  pastSearch: v.optional(v.number()),
 });
 
 export class Drafts {
   /** The tab that is open on the page of a worked solution. */
   readonly tab: Signal<string | undefined>;
+  /** The time of the last search for a follow-up after which the learner has chosen a tab. */
+  readonly pastSearch: Signal<number | undefined>;
   private readonly drafts = new Map<string, AnswerDraft>();
   private readonly kept: LookSignals<v.InferOutput<typeof Look>>['drafts'];
   private readonly keepWritten: KeepWritten | undefined;
@@ -77,9 +80,10 @@ export class Drafts {
    */
   constructor(memory: Memory, keepWritten?: KeepWritten) {
     this.keepWritten = keepWritten;
-    const { drafts, tab } = createLookSignals(Look, memory);
+    const { drafts, tab, pastSearch } = createLookSignals(Look, memory);
     this.kept = drafts;
     this.tab = tab!;
+    this.pastSearch = pastSearch!;
   }
 
   /** The draft for a question. In a new one, options have the order in which they are shown. */
@@ -124,8 +128,8 @@ export class Drafts {
   }
 
   /** A text that is no question's answer by itself. */
-  textOf(id: string, written = ''): Signal<string> {
-    return this.of({ id, options: [], written }).text;
+  textOf(id: string): Signal<string> {
+    return this.of({ id, options: [], written: '' }).text;
   }
 
   /** The first text that an earlier page has left under a matching id; empty if there is none. */

@@ -49,15 +49,17 @@ export function Questions({ panel }: { readonly panel: Panel<QuestionsContract> 
       void show(index);
     };
     return (
-      <SolutionPage
-        key={question.id}
-        panel={panel}
-        question={question}
-        feedback={feedback}
-        tab={drafts.tab}
-        onShow={showOther}
-        onRetry={() => void retry()}
-      />
+      <>
+        <SolutionPage
+          panel={panel}
+          question={question}
+          feedback={feedback}
+          look={drafts}
+          onShow={showOther}
+          onRetry={() => void retry()}
+        />
+        <LiveRegion text={announcement.value} />
+      </>
     );
   }
   const flowForm =

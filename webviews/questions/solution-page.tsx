@@ -1,6 +1,5 @@
 /** A design's worked solution as a page to read. Its first screen has the question, the drawing and the decisions. */
 import './solution-page.css';
-import type { Signal } from '@preact/signals';
 import { ChevronLeft, ChevronRight, Mic } from 'lucide-preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Feedback, QuestionsContract, QuestionView } from '#shared/contract/course/questions.ts';
@@ -14,6 +13,7 @@ import { afterRender } from '../kit/panel/after-render.ts';
 import type { Panel } from '../kit/panel/panel.tsx';
 import { Html } from '../kit/text/html.tsx';
 import { answeringPart, type AnsweringPanel } from './answering.ts';
+import type { Drafts } from './drafts.ts';
 import { Illustrated } from './illustrated.tsx';
 import { SolutionSummary } from './solution-summary.tsx';
 import { Levels, Mistakes, Sources, WholeDesign } from './solution.tsx';
@@ -30,13 +30,14 @@ interface SolutionPageProps {
   readonly panel: Panel<QuestionsContract>;
   readonly question: QuestionView;
   readonly feedback: Feedback;
-  /** The id of the open tab, which outlasts the page. */
-  readonly tab: Signal<string | undefined>;
+  /** What outlasts the page. */
+  readonly look: Pick<Drafts, 'tab' | 'pastSearch'>;
   readonly onShow: (question: number) => void;
   readonly onRetry: () => void;
 }
 
-export function SolutionPage({ panel, question, feedback, tab, onShow, onRetry }: SolutionPageProps) {
+export function SolutionPage({ panel, question, feedback, look, onShow, onRetry }: SolutionPageProps) {
+  const { tab, pastSearch } = look;
   const { questions, current, next, goTo } = panel.state.value;
   const tabs = listTabs(answeringPart(panel), feedback);
   const at = Math.max(
@@ -44,11 +45,16 @@ export function SolutionPage({ panel, question, feedback, tab, onShow, onRetry }
     tabs.findIndex(({ id }) => id === tab.value),
   );
   const following = tabs[at + 1];
-  useLayoutEffect(() => void (goTo && (tab.value = 'follow-ups')), [goTo?.askedAt]);
-  useWantedFollowUp(tab.value === 'follow-ups' ? goTo : undefined);
-  const top = useDrawingRoom(at);
-  const readOn = (id: string): void => {
+  const wanted = goTo?.askedAt === pastSearch.value ? undefined : goTo;
+  useLayoutEffect(() => void (wanted && (tab.value = 'follow-ups')), [wanted?.askedAt]);
+  useWantedFollowUp(tab.value === 'follow-ups' ? wanted : undefined);
+  const top = useDrawingRoom(question.id, at);
+  const select = (id: string): void => {
+    pastSearch.value = goTo?.askedAt;
     tab.value = id;
+  };
+  const readOn = (id: string): void => {
+    select(id);
     afterRender(() => {
       scrollTo(0, 0);
       document.querySelector<HTMLElement>('[role=tab][aria-selected=true]')?.focus();
@@ -91,7 +97,7 @@ export function SolutionPage({ panel, question, feedback, tab, onShow, onRetry }
       />
       <Html class="prose solution-question" html={question.prompt} />
       <div ref={top}>
-        <Tabs label="Parts of the solution" tabs={tabs} selected={tabs[at]!.id} onSelect={(id) => (tab.value = id)} />
+        <Tabs key={question.id} label="Parts of the solution" tabs={tabs} selected={tabs[at]!.id} onSelect={select} />
       </div>
       <nav class="page-footer" aria-label="Where to go next">
         {following && <Button onClick={() => readOn(following.id)}>Read on: {following.label}</Button>}
@@ -151,7 +157,7 @@ function listTabs(panel: AnsweringPanel, feedback: Feedback): Tab[] {
 }
 
 /** Gives the summary's drawing the height that the question and the folded decisions leave of the first screen. */
-function useDrawingRoom(tab: number) {
+function useDrawingRoom(question: string, tab: number) {
   const holder = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const fit = (): void => {
@@ -165,6 +171,6 @@ function useDrawingRoom(tab: number) {
     fit();
     addEventListener('resize', fit);
     return () => removeEventListener('resize', fit);
-  }, [tab]);
+  }, [question, tab]);
   return holder;
 }
