@@ -59,7 +59,7 @@ export function PlanHome(props: Props<PlanState>) {
       </PageHeader>
       <Strip days={days} onShow={({ ahead }) => setView(ahead === null ? TODAY : { name: 'plan', day: ahead })} />
       {isToday && <Overview {...props} onShow={leaveFor} />}
-      {view.name === 'plan' && <WholePlan {...props} day={view.day} />}
+      {view.name === 'plan' && <WholePlan {...props} wanted={view} />}
       {module && (
         <Section title="In your plan" aside={`${countDone(module)} of ${module.rows.length} done`}>
           <Tasks rows={module.rows} act={act} />

@@ -13,15 +13,19 @@ import { Tasks } from './tasks.tsx';
 /** This many left-out tasks are listed openly, and the rest are collapsed. */
 const MAX_LEFT_OUT_SHOWN = 5;
 
-/** @param day the index of the day ahead that the learner has asked for */
-export function WholePlan({ day, ...props }: Props<PlanState> & { readonly day: number | null }) {
+/** The index of the day ahead that the learner has asked for. Each click makes a new object, even for the same day. */
+interface WantedDay {
+  readonly day: number | null;
+}
+
+export function WholePlan({ wanted, ...props }: Props<PlanState> & { readonly wanted: WantedDay }) {
   const { daysAhead, dropped, skipped, act } = props;
   useEffect(() => {
-    if (day === null) return;
-    const section = document.getElementById(`day-${day}`);
+    if (wanted.day === null) return;
+    const section = document.getElementById(`day-${wanted.day}`);
     section?.scrollIntoView();
     section?.focus({ preventScroll: true, focusVisible: false });
-  }, [day]);
+  }, [wanted]);
   return (
     <div class="page-columns">
       <div class="stack home-main">
