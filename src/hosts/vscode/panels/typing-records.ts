@@ -12,7 +12,7 @@ const EXPIRY_MS = 7 * 86_400_000;
 
 /** @param panel the panel's kind and subject */
 export function trackTyping(
-  { typedUntil, lastReset }: Pick<Stores, 'typedUntil' | 'lastReset'>,
+  { typedUntil, lastReset, deletions }: Pick<Stores, 'typedUntil' | 'lastReset' | 'deletions'>,
   panel: string,
 ): NonNullable<ChannelOptions<PanelContract>['typing']> {
   const subject = digestOf(panel);
@@ -20,8 +20,18 @@ export function trackTyping(
     read: () => ({
       subject,
       savedUntil: typedUntil.get(subject) ?? 0,
-      expiredUntil: Math.max(lastReset.get('lastReset') ?? 0, Date.now() - EXPIRY_MS),
+      expiredUntil: Math.max(lastReset.get('lastReset') ?? 0, findLastDeletion(deletions), Date.now() - EXPIRY_MS),
     }),
     noteSaved: (at) => typedUntil.update(subject, Math.max(at, typedUntil.get(subject) ?? 0)),
   };
+}
+
+/**
+ * A deletion doesn't say on which page its text was typed, so it ends the wait of all earlier keystrokes. One that was
+ * imported from a clock that is ahead doesn't count, or no keystroke would be kept until that time.
+ */
+function findLastDeletion(deletions: Stores['deletions']): number {
+  const now = Date.now();
+  const times = deletions.keys().map((key) => deletions.get(key)?.at ?? 0);
+  return Math.max(0, ...times.filter((at) => at <= now));
 }
