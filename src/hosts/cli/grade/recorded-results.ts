@@ -3,7 +3,8 @@
  * another score in that row the instructor's correction, and not the score of other work or other tests.
  */
 import type { CsvCell } from './csv.ts';
-import { hasPoints, pointsOf, worthOf, type Grade, type Grades } from './grades.ts';
+import { hasPoints, pointsOf, type Grade, type Grades } from './grades.ts';
+import { passedOf } from './outputs.ts';
 import { RELEASES } from './release.ts';
 import { readingsOf } from './scores.ts';
 import { buildScoreSheet, describePoints, POINTS_PER_CASE } from './spreadsheet.ts';
@@ -15,19 +16,21 @@ export type Row = (column: string) => CsvCell;
 export function hasSameCases(row: Row, grade: Grade, { exercise }: Grades): boolean {
   const stateOf = (id: string): string => grade.cases.find((each) => each.id === id)?.state ?? '';
   const hasMaximum = readingsOf(row(hasPoints(exercise) ? 'of points' : 'of')).includes(pointsOf(exercise.cases));
-  // A file from before this column has only the maximum.
-  const hasSamePoints = ['', describePoints(exercise)].includes(String(row(POINTS_PER_CASE)));
-  return hasMaximum && hasSamePoints && exercise.cases.every(({ id }) => row(id) === stateOf(id));
+  // Through 0.11.0, a file had no points per case. They make no difference if all cases pass, or none.
+  const isSettled =
+    !hasPoints(exercise) ||
+    String(row(POINTS_PER_CASE)) === describePoints(exercise) ||
+    [0, exercise.cases.length].includes(passedOf(grade));
+  return hasMaximum && isSettled && exercise.cases.every(({ id }) => row(id) === stateOf(id));
 }
 
 /**
- * A brief row has only a remark, which counts the failed cases. That settles the score if all cases are worth the same,
- * and if a row without any remark shows that the maximum is still the same.
+ * A brief row has only a remark, which counts the failed cases, and doesn't say what they were worth. That settles the
+ * score if the cases have no points or none passes, and if a row without any remark shows that the maximum is the same.
  */
 export function hasSameRemark(row: Row, grade: Grade, grades: Grades, all: readonly Row[]): boolean {
-  const { cases } = grades.exercise;
-  const maximum = pointsOf(cases);
-  const isSettled = new Set(cases.map(worthOf)).size === 1 || [0, maximum].includes(pointsOf(cases, grade));
+  const maximum = pointsOf(grades.exercise.cases);
+  const isSettled = !hasPoints(grades.exercise) || passedOf(grade) === 0;
   const hasMaximum = all.some((each) => each('remark') === '' && readingsOf(each('score')).includes(maximum));
   // The remark names a failed case only once that is released.
   const remarks = RELEASES.map((release) => buildScoreSheet({ ...grades, grades: [grade], release }).rows[0]!.at(-1));

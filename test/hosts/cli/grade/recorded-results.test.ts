@@ -16,7 +16,11 @@ function gradeOf(learner: string, ...failed: string[]) {
 }
 
 /** Ada passes everything, and Alan fails one case. The instructor gives him 3.5, and grades again. */
-function regrade(isBrief: boolean, exercise, { now = exercise, alan = gradeOf('Alan', 'lasts'), release = 'visible' }) {
+function regrade(
+  isBrief: boolean,
+  exercise,
+  { now = exercise, before = gradeOf('Alan', 'lasts'), alan = before, release = 'visible', edit = (text) => text },
+) {
   const enter = (text: string, grades) =>
     enterGrades(
       readSheet(text, 'a.csv', grades.exercise, false, isBrief, grades.grades),
@@ -24,10 +28,10 @@ function regrade(isBrief: boolean, exercise, { now = exercise, alan = gradeOf('A
       false,
     );
   const read = (text: string) => parseRoster(decode(Buffer.from(text)), []);
-  const first = read(enter('Name\nAda\nAlan', { exercise, grades: [gradeOf('Ada'), gradeOf('Alan', 'lasts')] }).text);
+  const first = read(enter('Name\nAda\nAlan', { exercise, grades: [gradeOf('Ada'), before] }).text);
   const column = ['counter score', 'points', 'passed'].map((name) => first.head.indexOf(name)).find((at) => at >= 0);
   const edited = formatCsv({ ...first, rows: first.rows.with(1, first.rows[1].with(column, '3.5')) });
-  const { text, corrected } = enter(decode(Buffer.from(edited)), {
+  const { text, corrected } = enter(edit(decode(Buffer.from(edited))), {
     exercise: now,
     grades: [gradeOf('Ada'), alan],
     release,
@@ -56,7 +60,25 @@ describe('a score that was corrected by hand', () => {
 
       it('gives way once points have moved between cases', () =>
         assert.deepEqual(regrade(isBrief, WEIGHTED, { now: withPoints(1, 1, 2, 1) }), replaced(5, 3)));
+
+      it('gives way once points have moved so that all cases are worth the same', () =>
+        assert.deepEqual(regrade(isBrief, withPoints(3, 2, 2, 1), { now: withPoints(2, 2, 2, 2) }), replaced(8, 6)));
+
+      it('stays if no case passes, because that is worth nothing under any points', () => {
+        const before = gradeOf('Alan', ...EXERCISE.cases.map(({ id }) => id));
+        assert.deepEqual(regrade(isBrief, WEIGHTED, { before, now: withPoints(1, 1, 2, 1) }).scores, [5, 3.5]);
+      });
     });
+
+  describe("in a file that doesn't record the points per case", () => {
+    const edit = (text: string) => text.replace('points per case', 'notes');
+
+    it('gives way, because the points may have moved', () =>
+      assert.deepEqual(regrade(false, WEIGHTED, { edit, now: withPoints(1, 1, 2, 1) }), replaced(5, 3)));
+
+    it('stays if all cases pass', () =>
+      assert.deepEqual(regrade(false, WEIGHTED, { edit, before: gradeOf('Alan') }).scores, [5, 3.5]));
+  });
 
   it('stays in the column of points', () => assert.deepEqual(regrade(false, WEIGHTED, {}), kept(5)));
 });
