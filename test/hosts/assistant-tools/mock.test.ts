@@ -178,8 +178,17 @@ describe('a mock that an assistant leads', function () {
         /Change only how/u,
       );
       await run({ whatIf, design: translationOf(SAFE), ...retried });
-      assert.match(await end(), /that ran\n\n1\. One seat: One fan gets the seat.*\n\n/u);
+      assert.match(await end(), /that ran\n\n\d\. One seat: One fan gets the seat.*\n\n/u);
     });
+
+  it("keeps a withdrawn run's number for its correction, which must not replace another run", async () => {
+    const { run, end } = await start();
+    await run({ whatIf: SEAT, design: translationOf(RACY) });
+    await run({ replaces: 1 });
+    await run({ ...HOLD, design: CAREFUL });
+    await run({ whatIf: SEAT, design: translationOf(SAFE), replaces: 1 });
+    assert.match(await end(), /that ran\n\n2\. .*Every promise holds.*\n1\. One seat: One fan gets the seat/u);
+  });
 
   it('says that a recorded mock keeps its verdict, if it is ended again', async () => {
     const files = new Map();

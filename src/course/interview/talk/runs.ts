@@ -10,7 +10,7 @@ type Attempt = Pick<ConversationRun, 'situation' | 'variant' | 'reading'> & { re
 
 /**
  * Adds a run at the end. A correction gets the number of the run that it replaces.
- * @param withdrawn the runs that no longer count. Their numbers aren't used again, because a gap may still name one
+ * @param withdrawn the runs that no longer count. A gap or a correction may still name one, so its number stays taken
  */
 export function withRun(
   runs: readonly ConversationRun[],

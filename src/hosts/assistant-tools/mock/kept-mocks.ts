@@ -77,11 +77,11 @@ export function changeRuns(
   mock: Mock,
   context: ToolContext,
   signal: AbortSignal,
-  change: (runs: readonly ConversationRun[]) => readonly ConversationRun[],
+  change: (kept: KeptRuns) => readonly ConversationRun[],
 ): Promise<readonly ConversationRun[]> {
   return inTurn(async () => {
     const kept = await loadRuns(mock, context, signal);
-    const runs = change(kept.runs);
+    const runs = change(kept);
     const bytes = new TextEncoder().encode(JSON.stringify(runs.map(inputOf))).length;
     if (runs.length > MAX_RUNS || bytes > MAX_BYTES_OF_RUNS)
       throw new UserError("This run doesn't count, because the mock has no room for more.", 'Go on in words.');

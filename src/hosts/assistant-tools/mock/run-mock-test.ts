@@ -104,7 +104,8 @@ async function carryOut(
   const { playback: _playback, ...result } = played;
   if (isEmptyResult(result)) throw nothingRan([result.line, ...result.notes]);
   const attempt = { situation, variant: 0, reading, replaces };
-  const run = (await changeRuns(mock, context, signal, (before) => withRun(before, attempt, test, result))).at(-1)!;
+  const add = (before: KeptRuns) => withRun(before.runs, attempt, test, result, before.withdrawn);
+  const run = (await changeRuns(mock, context, signal, add)).at(-1)!;
   return [
     `Quote this line to the candidate: "${result.line}"`,
     'You wrote down this design yourself, and nothing has checked that it is what the candidate said. The first time, tell them so.',
