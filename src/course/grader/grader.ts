@@ -446,10 +446,7 @@ function forShard(supervision: Supervision, shard: ShardJob | undefined): Superv
     ...supervision,
     signal: AbortSignal.any([shard.signal, ...(signal ? [signal] : [])]),
     onReached: shard.onReached,
-    onFailing(id) {
-      shard.onFailing();
-      onFailing?.(id);
-    },
+    onFailing: (id) => shard.onFailing(() => onFailing?.(id)),
   };
 }
 

@@ -20,8 +20,8 @@ export interface ShardJob {
   readonly signal: AbortSignal;
   /** Receives the number of a run once everything before it has been quiet in this job. */
   readonly onReached: (run: number) => void;
-  /** Is called when a run has failed, before it is shrunk and explained. */
-  readonly onFailing: () => void;
+  /** Is called when a run has failed, before it is shrunk and explained. It calls `announce` if this shard counts. */
+  readonly onFailing: (announce: () => void) => void;
 }
 
 /** @param shard undefined for a job that plays all runs */
@@ -42,8 +42,8 @@ export function planShards(request: GradeRequest, urgent: readonly string[], cor
 
 interface RunningShard {
   readonly stop: AbortController;
-  /** The events after the start of the case, which are held back until this shard counts. */
-  readonly events: GradeEvent[];
+  /** What this shard has to report after the start of the case, which is held back until it counts. */
+  readonly reports: (() => void)[];
   /** The run that this shard reached last, or -1 before the first. */
   reached: number;
   /** Whether this shard will reach no further run, because it has ended or isn't quiet. */
@@ -65,7 +65,7 @@ export async function runInShards(
   const begin = performance.now();
   const shards = Array.from({ length: count }, (): RunningShard => ({
     stop: new AbortController(),
-    events: [],
+    reports: [],
     reached: -1,
     isFinal: false,
   }));
@@ -83,10 +83,11 @@ export async function runInShards(
     const earliest = Math.min(...shards.map(({ reached }) => reached));
     const owner = shards[Math.max(earliest, 0) % count]!;
     if (chosen || !owner.isFinal || owner.reached !== earliest) return;
+    // A single job needs up to the time of all shards together. A result that it might not reach would depend on the cores.
     const isInTime = (performance.now() - begin) * count < seconds * 1_000 || owner.outcome?.kind === 'timed-out';
     chosen = isInTime ? owner : undefined;
     for (const shard of shards) if (shard !== chosen) shard.stop.abort();
-    for (const event of chosen?.events ?? []) sink.handleEvent(event);
+    for (const report of chosen?.reports ?? []) report();
   };
 
   const runShard = async (shard: RunningShard, index: number): Promise<void> => {
@@ -94,11 +95,12 @@ export async function runInShards(
       shard.isFinal = true;
       choose();
     };
-    const handleEvent = (event: GradeEvent): void => {
-      if (shard === chosen) return sink.handleEvent(event);
-      shard.events.push(event);
+    const reportIfChosen = (report: () => void): void => {
+      if (shard === chosen) return report();
+      shard.reports.push(report);
       finalize();
     };
+    const handleEvent = (event: GradeEvent): void => reportIfChosen(() => sink.handleEvent(event));
     const onReached = (reached: number): void => {
       shard.reached = reached;
       choose();
@@ -108,7 +110,7 @@ export async function runInShards(
       order,
       signal: shard.stop.signal,
       onReached,
-      onFailing: finalize,
+      onFailing: reportIfChosen,
     });
     finalize();
   };

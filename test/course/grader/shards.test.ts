@@ -41,6 +41,7 @@ describe('a case in shards', () => {
   async function play(runs: string, count: number, seed: number, { seconds = PATIENT, broken = -1 } = {}) {
     const random = Random.fromSeed(seed);
     const heard: GradeEvent[] = [];
+    const announced: number[] = [];
     let played = 0;
     const outcome = await runInShards(
       count,
@@ -64,12 +65,15 @@ describe('a case in shards', () => {
           isQuiet &&= run === '.';
           if (run === 'p') sink.handleEvent({ kind: 'output', text: `run ${number}` });
           if (run === 'h') return { kind: 'timed-out', message: `run ${number}` };
-          if (run === 'f') return end('failed', number);
+          if (run !== 'f') continue;
+          if (job) job.onFailing(() => announced.push(number));
+          else announced.push(number);
+          return end('failed', number);
         }
         return end('passed');
       },
     );
-    return { result: { outcome, heard }, played };
+    return { result: { outcome, heard, announced }, played };
   }
 
   it('has the events of a single job, however many shards there are and whichever is faster', async () => {
@@ -81,6 +85,10 @@ describe('a case in shards', () => {
       const sharded = await play(runs, count, seed);
       assert.deepEqual(sharded.result, single.result, `${runs} in ${count} shards, with seed ${seed}`);
     }
+  });
+
+  it('announces no failure in a run that a single job would never reach', async () => {
+    for (let seed = 1; seed <= 20; seed++) assert.deepEqual((await play('hf', 2, seed)).result.announced, []);
   });
 
   it('plays each quiet run once', async () => {
