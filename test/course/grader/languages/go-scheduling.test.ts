@@ -104,6 +104,22 @@ describe('the schedule of a Go solution', function () {
       assert.equal(await grade(text, `${COUNT}; t.expect.equal(t.now, 4, 'Late.')`), 'passed');
     });
 
+  for (const [kind, declaration] of [
+    ['Once', 'var once sync.Once\nfunc load() { once.Do(work) }'],
+    ['OnceFunc', 'var load = sync.OnceFunc(work)'],
+  ])
+    it(`finishes the work of a ${kind} that a condition had to abandon at a mutex`, async () => {
+      const text = writeGo(
+        `var mu sync.Mutex\nvar done int\nfunc work() { mu.Lock(); done++; mu.Unlock() }\n${declaration}`,
+        `hasBegun := false
+        go func() { mu.Lock(); hasBegun = true; time.Sleep(time.Millisecond); mu.Unlock() }()
+        Await(func() bool { if hasBegun { load() }; return hasBegun })
+        load()
+        return done`,
+      );
+      assert.equal(await grade(text, `t.expect.equal(${COUNT}, 1, 'Not once.')`), 'passed');
+    });
+
   describe('with a mutex that Inspect needs', () => {
     const watch = (command, expected) => `const seen = new Set();
       t.simulate({ nodes: 1, process: 'Node', until: 995, faults: [{ at: 960, kind: 'command', node: 0, command: '${command}' }],

@@ -71,8 +71,10 @@ func (o *Once) Do(work func()) {
 	o.mutex.Lock()
 	defer o.mutex.Unlock()
 	if !o.hasBegun {
-		o.hasBegun = true
+		// The driver abandons a condition that has to wait, and evaluates it again, so there only finished work counts.
+		o.hasBegun = !simulation.Present.IsPassive()
 		work()
+		o.hasBegun = true
 	}
 }
 
