@@ -86,7 +86,7 @@ export const restrictions: readonly Restriction[] = [
   webview('kit/controls/toolkit.ts', [], ['@vscode/webview-ui-toolkit']),
   webview('simulation', ['webviews/drawing']),
   { path: 'webviews/page', imports: [contract], packages: [] },
-  { path: 'webviews/site', imports: [contract, 'webviews/page'], packages: [] },
+  { path: 'webviews/site', imports: [contract, 'webviews/page', 'webviews/kit/panel/local-storage.ts'], packages: [] },
   webview('whiteboard', ['webviews/drawing/names.ts'], ['@xyflow/react', '@xyflow/react/*', '@dagrejs/dagre']),
   webview('drawing', ['webviews/whiteboard/api.ts']),
   webview('math', [], ['katex']),

@@ -1,5 +1,6 @@
 /** Remembers a visitor's experiments in the browser. Where it allows no storage, they last as long as the page. */
 import type { Ticks } from '#shared/contract/simulation/site.ts';
+import { withStorage } from '../kit/panel/local-storage.ts';
 
 const PREFIX = 'dsim-experiment:';
 const added = new Set<string>();
@@ -11,12 +12,3 @@ export const ticks: Ticks = {
     withStorage((storage) => storage.setItem(PREFIX + key, 'done'));
   },
 };
-
-/** A sandboxed frame throws on any access to the storage, and a full one on a write. */
-function withStorage<Result>(use: (storage: Storage) => Result): Result | undefined {
-  try {
-    return use(localStorage);
-  } catch {
-    return undefined;
-  }
-}

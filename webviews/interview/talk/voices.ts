@@ -1,5 +1,6 @@
 /** The voices that can read the interviewer's replies. Only local ones are used, because any other sends the text away. */
 import { useEffect, useState } from 'preact/hooks';
+import { withStorage } from '../../kit/panel/local-storage.ts';
 
 /** The joke voices of macOS, which come before most others in its alphabetical list. */
 const NOVELTY =
@@ -18,7 +19,7 @@ export interface Voices {
 
 export function useVoices(): Voices {
   const [all, setAll] = useState<SpeechSynthesisVoice[]>([]);
-  const [name, setName] = useState(() => inStorage((storage) => storage.getItem(CHOICE)));
+  const [name, setName] = useState(() => withStorage((storage) => storage.getItem(CHOICE)));
   useEffect(() => {
     if (!('speechSynthesis' in window)) return undefined;
     // A browser loads its voices after the page.
@@ -29,7 +30,7 @@ export function useVoices(): Voices {
   }, []);
   const choose = (next: string): void => {
     setName(next);
-    inStorage((storage) => storage.setItem(CHOICE, next));
+    withStorage((storage) => storage.setItem(CHOICE, next));
   };
   return { all, chosen: all.find((voice) => voice.name === name) ?? all[0], choose };
 }
@@ -40,13 +41,4 @@ function rankVoices(voices: readonly SpeechSynthesisVoice[]): SpeechSynthesisVoi
   const english = usable.filter(({ lang }) => lang.startsWith('en'));
   const rank = (voice: SpeechSynthesisVoice): number => (voice.default ? 0 : STANDARD.test(voice.name) ? 1 : 2);
   return (english.length > 0 ? english : usable).toSorted((one, other) => rank(one) - rank(other));
-}
-
-/** A browser may deny a frame its storage. The choice then lasts as long as the page. */
-function inStorage<Result>(use: (storage: Storage) => Result): Result | undefined {
-  try {
-    return use(localStorage);
-  } catch {
-    return undefined;
-  }
 }

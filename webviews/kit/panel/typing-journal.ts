@@ -4,6 +4,7 @@
  */
 import * as v from 'valibot';
 import { WebviewMessage, type TypingRecord } from '#shared/contract/messaging/protocol.ts';
+import { withStorage } from './local-storage.ts';
 
 const PREFIX = 'typing/';
 /** If the page still lives after this long, so does the extension, and it has stored the keystroke. */
@@ -64,13 +65,4 @@ function readEntries(prefix: string): (readonly [key: string, entry: Entry])[] {
     const entry = key.startsWith(prefix) && v.safeParse(Entry, stored);
     return entry && entry.success ? [[key, entry.output] as const] : [];
   });
-}
-
-/** A browser may deny local storage to a frame. The extension still saves what is typed. */
-function withStorage<Result>(use: (storage: Storage) => Result): Result | undefined {
-  try {
-    return use(localStorage);
-  } catch {
-    return undefined;
-  }
 }

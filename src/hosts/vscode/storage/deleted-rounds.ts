@@ -7,6 +7,7 @@ import { RecalledGap } from '#course/interview/talk/feedback.ts';
 import type { Disposable } from '../disposables.ts';
 import type { InterviewSubject } from '../panels/questions/subject.ts';
 import { deleteVersion, keepVersion, storedVersionsOf } from './earlier-versions.ts';
+import { Json } from './json.ts';
 import { listRoundCopies } from './legacy/index.ts';
 import { covers } from './passages.ts';
 import { parseTextId, readText, TEXT_KINDS, type TextRef, type TextStores } from './texts.ts';
@@ -18,7 +19,6 @@ export interface InterviewPanels {
 
 type IsDeleted = (at: number | string) => boolean;
 
-const Json = v.pipe(v.string(), v.parseJson());
 const Panel = v.object({ saved: v.object({ set: v.object({ since: v.number() }) }) });
 const FinishedPanel = v.object({ finished: Panel });
 

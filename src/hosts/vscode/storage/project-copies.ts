@@ -9,13 +9,12 @@ import { PROJECTS, type Project } from '#course/experience/work.ts';
 import type { VsCode } from '../host.ts';
 import { forgetRounds, type InterviewPanels } from './deleted-rounds.ts';
 import { changeVersions, versionsOf } from './earlier-versions.ts';
+import { Json } from './json.ts';
 import type { Stores } from './storage.ts';
 
 /** The question that such an interview poses. No other question came with a drawing. */
 const Posed = v.object({ prompt: v.string(), design: v.pipe(v.string(), v.nonEmpty()) });
 type Posed = v.InferOutput<typeof Posed>;
-
-const Json = v.pipe(v.string(), v.parseJson());
 
 export interface ProjectCopies {
   /** Says which interviews would go. It's empty if there are none. */

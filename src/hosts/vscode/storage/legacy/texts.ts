@@ -8,6 +8,7 @@ import * as v from 'valibot';
 import { bareAttempt, StoredAttempt } from '../attempts.ts';
 import { deletionOf, recordDeletion } from '../deletions.ts';
 import { changeVersions, keepVersion, storedVersionsOf } from '../earlier-versions.ts';
+import { Json } from '../json.ts';
 import { FinishedWork, hasWords } from '../passages.ts';
 import {
   attachmentKeyOf,
@@ -23,7 +24,6 @@ import { migrateQuestionPage } from './question-pages.ts';
 import { isRoundCopy } from './round-copies.ts';
 
 const PAGE_PREFIX = 'questions ';
-const Json = v.pipe(v.string(), v.parseJson());
 const Page = v.looseObject({ saved: v.optional(v.unknown()), look: v.optional(v.unknown()) });
 
 /** An answer's text and its drawing were written one after the other. */
