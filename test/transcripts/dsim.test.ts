@@ -1,9 +1,10 @@
 /** Every command of `dsim`, with all that it prints and writes. The inputs are untidy on purpose. */
+import assert from 'node:assert/strict';
 import { cpSync, readFileSync } from 'node:fs';
 import { gzipSync, strToU8, zipSync } from 'fflate';
 import { inProject } from '#scripts/lib/project.ts';
 import { tools } from '#hosts/assistant-tools/tools.ts';
-import { dsim } from '#hosts/cli/dsim.ts';
+import { dsim, OVERVIEW } from '#hosts/cli/dsim.ts';
 import { runMaelstrom } from '#hosts/cli/maelstrom/maelstrom.ts';
 import { namesOf, WORKLOAD_NAMES } from '#simulation/catalog/user-systems/maelstrom/choices.ts';
 import { programFor, State } from '../programs/maelstrom/programs.ts';
@@ -111,23 +112,12 @@ function unreliable(program: Instance): Instance {
 
 const visits: Readonly<Record<string, (terminal: Terminal) => AsyncIterable<string>>> = {
   async *help(terminal) {
-    for (const line of ['', '--help', '--version', 'walk goes.dsim', 'run --help', 'merge -h'])
-      yield* terminal.runs(line);
-    for (const command of [
-      'design',
-      'page',
-      'site',
-      'grade',
-      'repeat',
-      'new-pack',
-      'reference',
-      'check-pack',
-      'pack',
-      'check-history',
-      'maelstrom',
-      'mcp',
-    ])
-      yield* terminal.runs(`${command} --help`);
+    for (const line of ['', '--help', '--version', 'walk goes.dsim']) yield* terminal.runs(line);
+    for (const command of OVERVIEW.match(/(?<=^ {2})[a-z-]+/gm)) {
+      const lines = await Array.fromAsync(terminal.runs(`${command} ${command === 'merge' ? '-h' : '--help'}`));
+      assert.match(lines.join('\n'), /exit code: 0 /u, `The help of ${command} has to list its exit codes.`);
+      yield* lines;
+    }
     yield `\nThe tools of dsim mcp:\n${JSON.stringify(tools, ['name', 'title', 'description'], 2)}`;
   },
 

@@ -29,7 +29,9 @@ and output. With the folders of packs, it can also run their simulations, which 
 permissions. It can't start any other program.
 
   --editor NAME    where links to runs open: vscode (the default), vscode-insiders, or the link scheme of another editor
-  --help           prints this help`;
+  --help           prints this help
+
+exit code: 0 the assistant hung up or it was stopped, 2 invalid input`;
 
 interface Manifest {
   readonly name: string;

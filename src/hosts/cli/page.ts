@@ -18,7 +18,9 @@ const USAGE = `usage: dsim page FILE [options]
   --text TEXT   a few words for the reader
   --at TIME     the moment at which a run opens, such as 2.5s or 300ms; the run's own by default
   --out FILE    beside the input by default
-  --help        prints this help`;
+  --help        prints this help
+
+exit code: 0 written, 2 invalid input, 130 interrupted`;
 
 const OPTIONS = {
   title: { type: 'string' },
