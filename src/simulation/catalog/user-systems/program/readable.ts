@@ -27,7 +27,10 @@ export function formatValue(value: unknown, maxLength = Infinity, depth = 0): st
   if (Array.isArray(value) || value instanceof Set) {
     const items = [...value].map((item) => formatValue(item, maxLength, depth + 1));
     const text = `[${items.join(', ')}]`;
-    return text.length <= maxLength || items.length === 1 ? text : `[${counted(items.length, 'entry', 'entries')}]`;
+    if (text.length <= maxLength || items.length === 1) return text;
+    // Bytes arrive as a list of numbers, and their count would read like the length of the log that they encode.
+    const areNumbers = [...value].every((item) => typeof item === 'number');
+    return `[${areNumbers ? counted(items.length, 'number') : counted(items.length, 'entry', 'entries')}]`;
   }
   const entries: readonly NamedValue[] = value instanceof Map ? [...value] : Object.entries(value);
   const fields = entries.map((entry) => formatField(entry, maxLength, depth + 1));

@@ -14,6 +14,7 @@ describe('the words for a program', () => {
     [{ kind: 'accept', proposal: { ballot: 13, value: 'x' } }, 'accept, proposal (ballot 13, value x)'],
     [{ type: 'vote', granted: false, for: null }, 'vote, not granted, for none'],
     [{ kind: 'append', entries: Array.from({ length: 9 }, () => ({ term: 1 })) }, 'append, entries [9 entries]'],
+    [{ kind: 'snapshot', data: [...Buffer.from('{"term":1,"log":[]}')] }, 'snapshot, data [19 numbers]'],
     [{ seen: new Set([1, 2]), clock: {} }, 'seen [1, 2], clock (empty)'],
     ['ping', 'ping'],
   ] as const)
