@@ -1,9 +1,9 @@
-/** Records test/screenshots/animation.ts in a window, frame by frame, to media/animation.gif. Needs ffmpeg. */
+/** Records the interview of test/screenshots/interview.ts to media/animation.gif. Needs ffmpeg. */
 import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { playAll } from '../test/screenshots/animation.ts';
-import { UP_TO_FAILURE } from '../test/screenshots/exercise.ts';
-import { openWindow, pictureOf, wear } from '../test/screenshots/window.ts';
+import { recordInterview, SMALL } from '../test/screenshots/interview.ts';
+import type { RecordedFrame } from '../test/screenshots/recorder.ts';
+import { openWindow, wear } from '../test/screenshots/window.ts';
 import { encode } from './lib/ffmpeg.ts';
 import { cacheFolder, inProject } from './lib/project.ts';
 import { run } from './lib/run.ts';
@@ -12,28 +12,24 @@ if ((await run(process.execPath, [inProject('scripts/build.ts'), '--production']
 const folder = path.join(cacheFolder, 'animation');
 await rm(folder, { recursive: true, force: true });
 await mkdir(folder, { recursive: true });
-// All frames need the same size, and the story of the exercise sets this one.
-const workbench = await openWindow({ viewport: UP_TO_FAILURE, extensions: ['stand-in-model'] });
-const frames: { readonly file: string; readonly milliseconds: number }[] = [];
+const workbench = await openWindow({ viewport: SMALL, extensions: ['stand-in-model'] });
+let frames: readonly RecordedFrame[];
 try {
   await wear(workbench, 'light');
-  for await (const milliseconds of playAll(workbench)) {
-    const file = `${frames.length + 1}.png`;
-    await writeFile(path.join(folder, file), await pictureOf(workbench.page));
-    frames.push({ file, milliseconds });
-  }
+  frames = await recordInterview(workbench);
 } finally {
   await workbench.close();
 }
+await Promise.all(frames.map(({ png }, index) => writeFile(path.join(folder, `${index}.png`), png)));
 const list = path.join(folder, 'frames.txt');
-await writeFile(list, frames.map(({ file, milliseconds }) => `file ${file}\nduration ${milliseconds}ms\n`).join(''));
+await writeFile(
+  list,
+  frames.map(({ milliseconds }, index) => `file ${index}.png\nduration ${milliseconds}ms\n`).join(''),
+);
 const output = inProject('media/animation.gif');
-// Plays twice, and then stops on its last frame.
 await encode(['-f', 'concat', '-i', list], output, [
   '-fps_mode',
   'vfr',
-  '-loop',
-  '1',
   '-final_delay',
   String(frames.at(-1)!.milliseconds / 10),
 ]);

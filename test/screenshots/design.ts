@@ -40,7 +40,7 @@ async function addBox(frame: Frame, caller: string, name: string): Promise<void>
 }
 
 /** A shop that meets its goals. */
-export async function drawShop(workbench: Workbench): Promise<Frame> {
+async function drawShop(workbench: Workbench): Promise<Frame> {
   const frame = await openShop(workbench);
   for (const [caller, name] of SHOP) await addBox(frame, caller, name);
   await buttonOf(frame, 'Tidy up').click();
@@ -49,7 +49,7 @@ export async function drawShop(workbench: Workbench): Promise<Frame> {
 }
 
 /** Stops when the API has run out of threads. */
-export async function crashCache(frame: Frame): Promise<void> {
+async function crashCache(frame: Frame): Promise<void> {
   await boxOf(frame, 'Redis').click({ button: 'right' });
   await frame.getByRole('menuitem', { name: 'Crash it' }).click();
   await frame.getByRole('list', { name: 'Chain of causes' }).getByRole('button').nth(1).click();

@@ -13,10 +13,10 @@ const EXERCISE = 'Raft: leader election';
 const FOLDER = 'exercises/core/topics/raft/exercises/raft-election';
 
 /** A window that ends with the failure's picture, before the heading of the first test. */
-export const UP_TO_FAILURE = { ...LAPTOP, height: 784 };
+const UP_TO_FAILURE = { ...LAPTOP, height: 784 };
 
 /** Opens the faulty code, and returns the exercise's page beside it. */
-export async function openFaultyElection(workbench: Workbench): Promise<Frame> {
+async function openFaultyElection(workbench: Workbench): Promise<Frame> {
   const { page } = workbench;
   const read = (file: string) => readFile(inProject(FOLDER, file), 'utf8');
   const files = withPatch(
@@ -41,7 +41,7 @@ function withSaveAfterAnswer(code: string): string {
   return code.replace(save, '').replace(/\n {2}async #answer\(.*?\n {2}\}\n/s, (answer) => answer + save);
 }
 
-export async function runFailingTests(exercise: Frame): Promise<void> {
+async function runFailingTests(exercise: Frame): Promise<void> {
   await exercise.getByRole('button', { name: 'Run Tests' }).click();
   await exercise.getByRole('button', { name: 'Step Through This Run' }).waitFor();
   await exercise.locator('.exercise-running').waitFor({ state: 'detached' });

@@ -17,7 +17,6 @@ import {
   title,
   treeItem,
 } from '../host/ui/learner.ts';
-import { playCap, waitForProof } from './animation.ts';
 import { showBrokenDesign, showDrill, showMock } from './design.ts';
 import { showFailingExercise, showFailingRun } from './exercise.ts';
 import { showDoubleSale } from './flow.ts';
@@ -41,7 +40,7 @@ export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'raft', prepare: showElection },
   { name: 'raft-logs', prepare: showLogRepair },
   { name: 'simulators', prepare: showGallery },
-  { name: 'cap', prepare: (workbench) => playToEnd(playCap(workbench)) },
+  { name: 'cap', prepare: showCap },
   { name: 'inside', prepare: showFailover },
   { name: 'puzzle', prepare: (workbench) => showScene(workbench, 'Lose a committed entry', 1) },
   { name: 'interview-questions', prepare: showInterviewQuestions },
@@ -61,9 +60,29 @@ export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'walkthrough', prepare: showWalkthrough },
 ];
 
-/** Leaves the window at the last frame of one of the animation's stories. */
-async function playToEnd(story: AsyncGenerator<number, void>): Promise<void> {
-  while (!(await story.next()).done);
+/** Waits until a simulator has paused on the moment that proves its experiment. */
+async function waitForProof(frame: Frame): Promise<void> {
+  await frame.getByRole('button', { name: 'Keep playing' }).waitFor();
+}
+
+/** The same three actions give a stale read and a refusal. */
+async function showCap(workbench: Workbench): Promise<void> {
+  await closeSideBar(workbench);
+  const frame = await openFreePlay(workbench, 'CAP');
+  const available = frame.getByRole('group', { name: /^AP/ });
+  const consistent = frame.getByRole('group', { name: /^CP/ });
+  await available.locator('[data-gap]').last().click();
+  await consistent.getByText('Cut off: 1 of 3').waitFor();
+  const send = async (client: string, request: string): Promise<void> => {
+    await available.locator('.cluster-client', { hasText: client }).click();
+    await frame.getByRole('menuitem', { name: request }).click();
+  };
+  await send('Ana', 'Set price to 11');
+  await consistent.getByText(/sets price = 11.*OK/).waitFor();
+  await frame.getByRole('button', { name: 'Pause', exact: true }).click();
+  await send('Cleo', 'Read price');
+  await consistent.getByText('Not available').waitFor();
+  await waitForProof(frame);
 }
 
 /** A candidate with two of the three votes that it needs. */
