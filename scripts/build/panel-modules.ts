@@ -1,6 +1,6 @@
 import type { Plugin } from 'esbuild';
 
-/** Makes a bundle use the Preact of the panel that fetches it (webviews/kit/panel/lazy-component.tsx). */
+/** Makes a bundle use the Preact of the panel that fetches it (webviews/kit/panel/panel-modules.ts). */
 export const panelModules: Plugin = {
   name: 'panel-modules',
   setup(build) {

@@ -39,6 +39,8 @@ const viewsEntry = 'webviews/simulation/views/main.ts';
 const arrangementEntry = 'webviews/simulation/elements/main.ts';
 const sequenceEntry = 'webviews/flows/sequence-bundle.ts';
 const feedbackEntry = 'webviews/interview/debrief/feedback-bundle.ts';
+const figureEntry = 'webviews/figure/main.tsx';
+const solutionEntry = 'webviews/solution/main.tsx';
 const detailsEntry = 'webviews/simulation/details/main.ts';
 const webviewEntries: Readonly<Record<string, string>> = {
   toolkit: 'webviews/kit/controls/toolkit.ts',
@@ -54,7 +56,6 @@ const webviewEntries: Readonly<Record<string, string>> = {
   drill: 'webviews/drill/main.tsx',
   gallery: 'webviews/gallery/main.tsx',
   lesson: 'webviews/lesson/main.tsx',
-  figure: 'webviews/figure/main.tsx',
   questions: 'webviews/questions/main.tsx',
   interview: 'webviews/interview/main.tsx',
   plots: 'webviews/plots/main.tsx',
@@ -64,7 +65,6 @@ const webviewEntries: Readonly<Record<string, string>> = {
   stories: 'webviews/stories/main.tsx',
   project: 'webviews/project/main.tsx',
   whiteboard: 'webviews/whiteboard/main.tsx',
-  solution: 'webviews/solution/main.tsx',
   page: 'webviews/page/main.ts',
   'site-gallery': 'webviews/site/gallery.ts',
   'site-player': 'webviews/site/player.ts',
@@ -195,6 +195,8 @@ export const parts: Readonly<Record<PartName, (production: boolean) => readonly 
         details: detailsEntry,
         sequence: sequenceEntry,
         feedback: feedbackEntry,
+        figure: figureEntry,
+        solution: solutionEntry,
       },
       format: 'iife',
       plugins: [panelModules],
@@ -239,7 +241,7 @@ const entryPoints: Readonly<Record<PartName, readonly string[]>> = {
   ],
   web: [browserEntry, modelLibrariesEntry, labWorkerEntry],
   lab: [labEntry, labTypes, gradingTypes],
-  webviews: Object.values(webviewEntries),
+  webviews: [...Object.values(webviewEntries), figureEntry, solutionEntry],
   schemas: [schemaEntry],
   tests: [testEntry],
 };

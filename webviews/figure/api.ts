@@ -1,4 +1,4 @@
-/** What a panel knows of `figure.js`. That bundle has its own Preact, so only plain values pass between them. */
+/** What a panel knows of `figure.js`. */
 import type { FigureContract } from '#shared/contract/simulation/figure-methods.ts';
 import type { TermInText } from '#shared/contract/course/lesson.ts';
 import type { Bridge } from '../kit/panel/bridge.ts';

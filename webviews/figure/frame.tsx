@@ -1,4 +1,5 @@
 /** The frame of a scene that plays in the text. What is inside loads when the frame comes near the window. */
+import '../kit/panel/panel-modules.ts';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { messageOf } from '#shared/contract/messaging/errors.ts';
 import type { FigureProps } from './api.ts';

@@ -1,5 +1,6 @@
 /** The text of a solution with its pictures. Each is made when the reader comes near it. */
 import './illustrated.css';
+import '../kit/panel/panel-modules.ts';
 import { render } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { PictureName, SolutionPicture } from '#shared/contract/design/solution-picture.ts';

@@ -1,22 +1,19 @@
-import * as signals from '@preact/signals';
-import * as preact from 'preact';
-import * as hooks from 'preact/hooks';
+import './panel-modules.ts';
+import type { FunctionComponent } from 'preact';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { fetchBundle, type LazyBundle } from './bundles.ts';
-
-// A lazy component renders in the panel's tree and follows its signals, so it needs the same copies of these libraries.
-Object.assign(globalThis, { panelModules: { preact, 'preact/hooks': hooks, '@preact/signals': signals } });
 
 const loading: Partial<Record<LazyBundle, Promise<unknown>>> = {};
 
 /** A component whose bundle is fetched when it is first shown. @param loaded finds it once the bundle has run */
 export function lazyComponent<Props extends object>(
   bundle: LazyBundle,
-  loaded: () => preact.FunctionComponent<Props> | undefined,
-): preact.FunctionComponent<Props> {
+  loaded: () => FunctionComponent<Props> | undefined,
+): FunctionComponent<Props> {
   return (props) => {
-    const [status, setStatus] = hooks.useState('Loading…');
+    const [status, setStatus] = useState('Loading…');
     const Component = loaded();
-    hooks.useLayoutEffect(() => {
+    useLayoutEffect(() => {
       if (Component) return;
       (loading[bundle] ??= fetchBundle(bundle)).then(
         () => setStatus(''),

@@ -14,7 +14,8 @@ export function MissingButtons() {
 }
 
 export function UnlessBroken({ children }: { readonly children: ComponentChildren }) {
-  const [error] = useErrorBoundary(reportError) as [unknown, unknown];
+  // Preact calls the callback as a method, which the browser's `reportError` refuses.
+  const [error] = useErrorBoundary((thrown) => reportError(thrown)) as [unknown, unknown];
   if (error === undefined) return <>{children}</>;
   return (
     <div class="banner banner-error" role="alert">
