@@ -39,7 +39,8 @@ async function breakDesign(frame: Frame, recorder: Recorder): Promise<void> {
   await recorder.type(answerBox(frame), CARELESS);
   await recorder.click(button(frame, 'Send'));
   await waitForRun(frame);
-  await recorder.caption('2. Code runs it, and two fans get the same seat');
+  await recorder.cover('A mock interview that runs your design, and finds its flaw', 2_800);
+  await recorder.caption('2. Code runs your design, and two fans get the same seat');
   await button(frame, 'Next step').click();
   for (let step = 0; step < 5; step++) {
     await recorder.hold(700);
@@ -50,12 +51,12 @@ async function breakDesign(frame: Frame, recorder: Recorder): Promise<void> {
 
 async function readDebrief(frame: Frame, recorder: Recorder): Promise<void> {
   await button(frame, 'End the interview').click();
-  await recorder.caption('3. The debrief says what cost you most');
+  await recorder.caption('3. You end the interview, and the debrief names the flaw');
   await recorder.click(button(frame, 'End it, and get the feedback'));
   await frame.getByText('Your booking flow sells a seat twice.').first().waitFor();
   await recorder.hold(1_200);
-  await button(frame, /^Redo: /).waitFor();
-  await button(frame, /^Redo: /).scrollIntoViewIfNeeded();
+  // The link to the lesson comes last, once the round is recorded.
+  await button(frame, /^Lesson: /).waitFor();
   await recorder.hold(4_500);
 }
 
@@ -63,7 +64,7 @@ async function redoAnswer(frame: Frame, recorder: Recorder): Promise<void> {
   await recorder.caption('4. You redo the answer');
   await recorder.click(button(frame, /^Redo: /));
   await answerBox(frame).waitFor();
-  await recorder.hold(1_200);
+  await recorder.hold(1_500);
   await recorder.type(answerBox(frame), FIXED);
   await recorder.click(button(frame, 'Send'));
   await frame.getByRole('log').getByText('Now meets the bar').first().waitFor();

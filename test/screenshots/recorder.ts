@@ -35,6 +35,13 @@ export class Recorder {
     this.frames.push({ png: Buffer.from(data, 'base64'), milliseconds });
   }
 
+  /** Makes the window as it is the first frame, which a visitor sees before the recording moves. */
+  async cover(caption: string, milliseconds: number): Promise<void> {
+    await this.caption(caption);
+    await this.hold(milliseconds);
+    this.frames.unshift(this.frames.pop()!);
+  }
+
   /** Sets the caption of the frames that follow. */
   caption(text: string): Promise<void> {
     return this.#overlay('caption', CAPTION_STYLE, text);
