@@ -168,7 +168,10 @@ describe('a mock that an assistant leads', function () {
     assert.match(await end(), /that ran\n\n1\. One seat: One fan gets the seat.*\n\n/u);
   });
 
-  for (const retried of [{ replaces: 1 }, {}])
+  for (const [retried, number] of [
+    [{ replaces: 1 }, 1],
+    [{}, 2],
+  ])
     it(`can retry a correction with ${JSON.stringify(retried)}, after its design was refused`, async () => {
       const { run, end } = await start(undefined, new Map());
       const whatIf = { do: 'rerun', run: 1 };
@@ -178,7 +181,7 @@ describe('a mock that an assistant leads', function () {
         /Change only how/u,
       );
       await run({ whatIf, design: translationOf(SAFE), ...retried });
-      assert.match(await end(), /that ran\n\n\d\. One seat: One fan gets the seat.*\n\n/u);
+      assert.match(await end(), new RegExp(`that ran\n\n${number}\\. One seat: One fan gets the seat.*\n\n`, 'u'));
     });
 
   it("keeps a withdrawn run's number for its correction, which must not replace another run", async () => {
