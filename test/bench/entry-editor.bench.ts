@@ -5,13 +5,13 @@
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
-import type { Frame, Page } from 'playwright-core';
+import type { Frame } from 'playwright-core';
 import { chromiumProblem } from '#scripts/lib/chromium.ts';
 import { root } from '#scripts/lib/project.ts';
-import { closeEditors, openFile } from '../host/ui/learner.ts';
+import { closeEditors, openFile, waitForPanel } from '../host/ui/learner.ts';
 import { both, INPUTS } from './lib/inputs.ts';
-import { marksOf, UNDISTURBED_MS } from './lib/marks.ts';
-import { exportRounds } from './lib/veteran.ts';
+import { appearance, marksOf, UNDISTURBED_MS } from './lib/marks.ts';
+import { exportVeteran } from './lib/veteran.ts';
 import { tableOf } from './lib/waits.ts';
 import { openTimedWindow, timeCommand } from './lib/window.ts';
 
@@ -59,12 +59,14 @@ const ACTIONS = {
 
 const ROUNDS = 50;
 
-/** The pages that read the learner's past rounds. They come last, because the rounds have to be imported. */
+/** The pages that read the learner's past rounds and stories. They come last, because those have to be imported. */
 const AFTER_ROUNDS = Object.entries({
   Home: open('openHome'),
   'Mock Interview, the list': open('mockInterview'),
+  'a debrief, from that list': { ...open('mockInterview'), next: openDebrief },
   'Mock Interview, a question': open('mockInterview', topic('design-scenarios', { questionId: 'chat' })),
   'Behavioral Round': open('behavioralRound'),
+  'Story Bank': open('openStoryBank'),
   Practice: open('practice'),
   'Before the Interview': { ...open('beforeTheInterview'), text: /Your gaps/ },
 }).map(([name, action]) => [name, { [`${ROUNDS} rounds`]: action }]);
@@ -88,7 +90,7 @@ export default async function* bench(leaveOut, only) {
 
 async function importRounds(workbench): Promise<void> {
   const { page, workspace } = workbench;
-  await writeFile(path.join(workspace, 'progress.json'), await exportRounds(ROUNDS));
+  await writeFile(path.join(workspace, 'progress.json'), await exportVeteran(ROUNDS));
   await workbench.command('Import Progress');
   await page.locator('.quick-input-list').getByText('progress.json').click();
   await page.getByText('was added to yours').first().waitFor();
@@ -131,10 +133,9 @@ async function findBreaks(frame: Frame): Promise<number> {
   return appearance(frame, /The results are below/);
 }
 
-/** When a text appears, on the system's clock. */
-async function appearance(where: Page | Frame, text: RegExp): Promise<number> {
-  const time = await where.waitForFunction((pattern) => pattern.test(document.body.innerText) && Date.now(), text, {
-    polling: 50,
-  });
-  return time.jsonValue();
+async function openDebrief(list: Frame, workbench): Promise<number> {
+  await list.getByLabel('Past interviews').getByRole('button').first().click();
+  const debrief = await waitForPanel(workbench, /^Mock interview: /u);
+  await debrief.getByText('What cost you most').waitFor();
+  return (await marksOf(debrief)).drawn;
 }

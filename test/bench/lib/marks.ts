@@ -1,5 +1,5 @@
 /** The moments that a panel's page records while it opens. */
-import type { Frame } from 'playwright-core';
+import type { Frame, Page } from 'playwright-core';
 
 /** Looking for a page takes time from the thread that loads it, so a benchmark leaves it alone for this long. */
 export const UNDISTURBED_MS = 500;
@@ -20,4 +20,12 @@ export async function marksOf(frame: Frame): Promise<Marks> {
     });
     if (!Number.isNaN(marks.drawn)) return marks;
   }
+}
+
+/** When a text appears, on the system's clock. */
+export async function appearance(where: Page | Frame, text: RegExp): Promise<number> {
+  const time = await where.waitForFunction((pattern) => pattern.test(document.body.innerText) && Date.now(), text, {
+    polling: 50,
+  });
+  return time.jsonValue();
 }

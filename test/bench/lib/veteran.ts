@@ -1,9 +1,12 @@
-/** The exported progress of a learner who has talked through many design rounds, each with two runs and three gaps. */
+/** The exported progress of a learner with many stories and design rounds. Each round has two runs and a whole debrief. */
+import { STORIES } from '#course/experience/work.ts';
 import { writtenInterview } from '#course/interview/past.ts';
 import { NO_PROGRESS } from '#course/progress/progress.ts';
 import { withPlan } from '#course/progress/students.ts';
 import { toStored } from '#course/progress/stored/conversion.ts';
 import { writeProgressFile } from '#course/progress/stored/progress-file.ts';
+import { STORIES_TOLD } from '../../course/experience/invented.ts';
+import { linesOf, PARTS } from '../../course/interview/talk/recorded-feedback.ts';
 import { pastOf } from '../../course/interview/talk/talked.ts';
 import { presented, RACY, SAFE, SEAT } from '../../course/interview/talk/what-ifs.ts';
 
@@ -13,13 +16,19 @@ const HOURS_BETWEEN_ROUNDS = 8;
 /** An answer of about 150 words, which takes a minute to say. */
 const ANSWER = 'Each seat is a row, and a hold is a conditional update that expires after ten minutes. '.repeat(9);
 
-export async function exportRounds(count: number): Promise<string> {
+/** @param count the number of rounds, and of stories */
+export async function exportVeteran(count: number): Promise<string> {
   const round = await playRound();
   const rounds = Array.from({ length: count }, (_, index) =>
     writtenInterview({ ...round, at: Date.now() - (index + 1) * HOURS_BETWEEN_ROUNDS * 3_600_000 }),
   );
+  const stories = Array.from({ length: count }, (_, index) => {
+    const [story] = STORIES_TOLD;
+    const at = index + 1;
+    return [STORIES.keyOf(at), JSON.stringify({ ...story, at, texts: { ...story.texts, title: `Story ${at}` } })];
+  });
   const progress = toStored(withPlan(NO_PROGRESS, Date.now()));
-  return writeProgressFile({ progress, data: { written: Object.fromEntries(rounds) } });
+  return writeProgressFile({ progress, data: { written: Object.fromEntries([...rounds, ...stories]) } });
 }
 
 async function playRound() {
@@ -34,12 +43,6 @@ async function playRound() {
     mock.say(ANSWER);
   }
   await mock.reply('Thanks.', { do: 'end' });
-  const gaps = ['isolation', 'saga', 'retries'].map((topic) => ({
-    gap: `You were vague about ${topic}.`,
-    topic,
-    ask: 'What would you do in a shop?',
-    answer: ANSWER,
-  }));
-  await mock.reply(ANSWER, { verdict: 'no hire', defended: true, gaps });
+  await mock.reply(linesOf(PARTS));
   return pastOf(mock);
 }

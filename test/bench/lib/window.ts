@@ -9,11 +9,12 @@ import { buildIn } from './rows.ts';
 export const SETTLING_MS = 1_500;
 
 /** Builds a checkout, and opens a window with its extension and the stopwatch. */
-export function openTimedWindow(checkout: string): Promise<Workbench> {
+export function openTimedWindow(checkout: string, settings = {}): Promise<Workbench> {
   buildIn(checkout, ['host', 'lab', 'webviews', 'schemas']);
   return openWorkbench({
     asStarted: true,
     isStock: false,
+    settings: () => settings,
     install: (dataFolder) => installByLink(checkout, dataFolder),
     extensions: ['bare-webview', 'stopwatch'],
   });
