@@ -93,7 +93,7 @@ export class CoachContent implements PanelContent<CoachContract> {
   }
 
   async state(): Promise<CoachState> {
-    const { vscode, models } = this.services;
+    const { vscode, models, index } = this.services;
     const { thread, activity, followed } = await this.follow();
     const { key, title, intro, placeholder, starters = [], hasCode, proposals } = followed.page;
     const mayTalk = coachMayTalk(vscode);
@@ -102,6 +102,8 @@ export class CoachContent implements PanelContent<CoachContract> {
     const model = this.modelOf(thread) ?? '';
     const view = viewOfThread(thread, activity, (data) => proposals?.show(data));
     const places = await this.findPlaces([...view.said.map(({ text }) => text), view.partial].join('\n'));
+    // The index takes seconds to build, which pass while the learner types. If it fails, the question reports that.
+    if (!proposals) index.get().catch(() => undefined);
     return {
       page: {
         key,
