@@ -17,6 +17,7 @@ import {
   title,
   treeItem,
 } from '../host/ui/learner.ts';
+import { showCoach } from './coach.ts';
 import { showBrokenDesign, showDrill, showMock } from './design.ts';
 import { showFailingExercise, showFailingRun } from './exercise.ts';
 import { showDoubleSale } from './flow.ts';
@@ -57,6 +58,7 @@ export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'drill', prepare: showDrill },
   { name: 'mock', prepare: showMock },
   { name: 'interview', prepare: showSpokenRace, extensions: ['stand-in-model'] },
+  { name: 'coach', prepare: showCoach, extensions: ['stand-in-model'] },
   { name: 'walkthrough', prepare: showWalkthrough },
 ];
 
