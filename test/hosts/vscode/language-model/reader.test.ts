@@ -72,6 +72,12 @@ describe('a reply that ends at the output limit', () => {
     assert.deepEqual([await problemOf(reader), verdicts], [null, ['missed', 'missed']]);
   });
 
+  it('is reported as cut off if it has no words, without a second request', async () => {
+    const reader = readerOf(' \n', reply(1));
+    reader.read('stand-in', { answers, level: null, topics: [] }, assert.fail);
+    assert.equal(await problemOf(reader), 'Cut off.');
+  });
+
   it('is no comment', async () => {
     const reader = readerOf('It is');
     reader.comment('stand-in', 'Well?', assert.fail);

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { readConnections, type Service } from '#hosts/vscode/language-model/connections.ts';
 import { findLocalServices } from '#hosts/vscode/language-model/dialogs/accounts.ts';
+import { connectListed } from '#hosts/vscode/language-model/dialogs/connect.ts';
 import { COPILOT_SETUP } from '#hosts/vscode/language-model/editor/editor-models.ts';
 import { LanguageModels } from '#hosts/vscode/language-model/language-models.ts';
 import { createMemento, createSecrets, fakeModel } from '../../fake.ts';
@@ -63,17 +64,76 @@ describe('connecting a model', function () {
     assert.equal(await afterReload.ask(models.names[0].id, REQUEST), 'Ready');
   });
 
+  for (const [service, name, address] of [
+    ['openai', 'OpenAI', 'https://api.openai.com/v1'],
+    ['anthropic', 'Anthropic', 'https://api.anthropic.com/v1'],
+    ['google', 'Google', 'https://generativelanguage.googleapis.com/v1beta'],
+    ['openrouter', 'OpenRouter', 'https://openrouter.ai/api/v1'],
+  ] as const)
+    it(`takes a key for ${name}, and says where to get one if the box is empty`, async () => {
+      const hosted = await start(service);
+      const fetchLocal = fetch;
+      // No request leaves the test, because the stand-in gets all of them.
+      const fetched = mock.method(globalThis, 'fetch', (url: string, init) =>
+        fetchLocal(`http://${hosted.host}${new URL(url).pathname}`, init),
+      );
+      const seen = await connect('key', name, '', KEY, 'small');
+      assert.equal(seen[1], `Your API key for ${name} (hidden)`);
+      assert.match(seen[2], /^! Paste a key from \S+keys?$/u);
+      assert.deepEqual(models.names, [{ id: `${address}::small`, name: 'small', recipient: name }]);
+      assert.ok(fetched.mock.calls.every(({ arguments: [url] }) => (url as string).startsWith(`${address}/`)));
+    });
+
+  it('takes an empty key only for a server that needs none', async () => {
+    assert.equal((await connect('key', standIn.host, '')).at(-1), '! X requires an API key. Enter the key for it.');
+    standIn.key = '';
+    await connect('key', standIn.host, '', 'large');
+    assert.deepEqual(names(), ['large']);
+  });
+
+  it('ends without a model, whichever dialog the user closes', async () => {
+    const answers = ['Use my API key or server', 'Another service…', standIn.host, KEY];
+    for (let count = 0; count <= answers.length; count++) {
+      user.answers.push(...answers.slice(0, count));
+      assert.equal(await models.connect(), null);
+      assert.deepEqual([user.seen.splice(0).length, secrets.values.size], [count + 1, 0]);
+    }
+  });
+
+  it("describes a model by its ID if that isn't its name, and by its service if the list has several", async () => {
+    const served = [
+      { id: 'large-2', name: 'Large' },
+      { id: 'small', name: 'small' },
+    ];
+    const listings = ['ollama', 'lm-studio'].map((service) => ({
+      account: { ...standIn.account, service },
+      models: served,
+    }));
+    for (const count of [1, 2]) await connectListed({ vscode: user.vscode, secrets }, listings.slice(0, count));
+    assert.deepEqual(
+      user.opened.map(({ items }) => items.map(({ description }) => description.replace(standIn.host, 'X'))),
+      [
+        ['large-2', ''],
+        ['large-2 · Ollama at X', 'Ollama at X', 'large-2 · LM Studio at X', 'LM Studio at X'],
+      ],
+    );
+  });
+
   it('asks again for a wrong key, and reads one as it is copied', async () => {
     const seen = await connect('key', standIn.host, 'wrong', 'two words', ` export OPENAI_API_KEY="${KEY}"\n`, 'large');
     assert.deepEqual(seen.slice(2, 4), [REJECTED, '! An API key has no spaces or special characters. Copy it again.']);
     assert.deepEqual(names(), ['large']);
   });
 
-  it('goes back to an address that does not answer', async () => {
+  it('goes back to an address that does not answer, and keeps what the user has typed', async () => {
     const gone = await start('compatible');
     gone.close();
     const seen = await connect('key', 'Another service…', gone.host, KEY, standIn.host, KEY, 'large');
     assert.match(seen[4], /^! The connection to 127\S+ failed\./u);
+    assert.deepEqual(
+      user.opened.slice(1, 5).map(({ value }) => value),
+      ['', '', `http://${gone.host}`, KEY],
+    );
     assert.deepEqual(names(), ['large']);
   });
 
@@ -95,6 +155,7 @@ describe('connecting a model', function () {
   it('asks for the key again if only the test finds it wrong', async () => {
     standIn.replies.push(failWith(401, {}));
     assert.equal((await connect('key', standIn.host, KEY, 'small', KEY)).at(-1), REJECTED);
+    assert.equal(user.opened.at(-1).value, KEY);
     assert.deepEqual(names(), ['small']);
   });
 
@@ -187,13 +248,32 @@ describe('connecting a model', function () {
     );
   });
 
+  it('passes over a local service without a chat model, and says so if it is the only one', async () => {
+    const ollama = await start('ollama');
+    const lmStudio = await start('lm-studio');
+    [ollama.key, lmStudio.key] = ['', ''];
+    const fetchLocal = fetch;
+    mock.method(globalThis, 'fetch', async (url: string, init) =>
+      url.endsWith('/api/tags') ? Response.json({ models: [] }) : fetchLocal(url, init),
+    );
+    const find = async (...endpoints) =>
+      (await findLocalServices(user.vscode, endpoints)).map(({ account }) => account.service);
+    assert.deepEqual(await find(ollama.account, lmStudio.account), ['lm-studio']);
+    assert.deepEqual(await find(ollama.account), []);
+    assert.equal(user.seen[0].split(' / ')[0], `Ollama at ${ollama.host} is running, but has no chat model yet.`);
+  });
+
   it("leads to Copilot's sign-in where the editor has it, and tests its model", async () => {
     const sent: unknown[] = [];
     const auto = { ...fakeModel(([{ content }]) => (sent.push(content), ['Ready']), 'Auto'), vendor: 'copilot' };
     user.vscode.commands.registerCommand(COPILOT_SETUP, () => undefined);
     mock.method(user.vscode.commands, 'executeCommand', async (id) => id === COPILOT_SETUP && user.models.push(auto));
     models = new LanguageModels(user.vscode, state, secrets);
+    const others = 'Use my API key or server, Use a model on this computer';
+    assert.deepEqual(await connect(null), [`Connect a language model [Sign in to GitHub Copilot, ${others}]`]);
     assert.equal(await models.connect('copilot'), 'copilot::auto');
+    models = new LanguageModels(user.vscode, state, secrets);
+    assert.equal((await connect(null)).at(-1), `Choose a language model [${names()[0]}, ${others}]`);
     assert.deepEqual(models.offer.connectWays, ['copilot', 'key', 'local']);
     // Auto keeps the model that it chooses for this request.
     assert.match(String(sent), /test of the connection[^]*senior system design interviews/u);

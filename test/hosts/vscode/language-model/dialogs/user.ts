@@ -7,12 +7,15 @@ export function createUser() {
   const answers: string[] = [];
   /** One line for each dialog, and for each complaint in an input box. */
   const seen: string[] = [];
+  /** What each input box and each list that takes text had in it when it opened. */
+  const opened: { value?: string; items?: { label: string; description?: string }[] }[] = [];
 
   function createInput(kind: 'box' | 'list') {
     const on: Record<string, (value?: string) => unknown> = {};
     async function use(): Promise<void> {
       const labels = input.items?.map(({ label }) => label).join(', ');
       seen.push([input.title, input.password && '(hidden)', labels && `[${labels}]`].filter(Boolean).join(' '));
+      opened.push({ value: input.value, items: input.items });
       for (;;) {
         if (input.validationMessage) seen.push(`! ${String(input.validationMessage)}`);
         if (answers.length === 0) return void on.hide();
@@ -50,5 +53,5 @@ export function createUser() {
     showWarningMessage: message,
     showErrorMessage: message,
   });
-  return { ...fake, answers, seen };
+  return { ...fake, answers, seen, opened };
 }

@@ -301,6 +301,16 @@ describe('a connected service', function () {
       }
   });
 
+  it("is taken as typed if its path isn't one of Ollama's or LM Studio's", async () => {
+    const standIn = await start('ollama');
+    const account = { service: 'compatible', address: `http://${standIn.host}/proxy/v1`, key: KEY } as const;
+    assert.deepEqual(await new ServiceClient(vscode, account).discover(signal), { account, models: [] });
+    assert.deepEqual(
+      standIn.requests.map(({ path }) => path),
+      ['/proxy/v1/models'],
+    );
+  });
+
   it('gets no key from the environment, if the learner has entered none', async () => {
     const standIn = await start('compatible');
     standIn.key = '';
