@@ -133,6 +133,13 @@ describe("the coach's actions", () => {
       assert.match(coach.requests()[0], /Your only actions are/u);
     });
 
+  it('pass over a "show" that has no result to show, and keep its words', async () => {
+    const coach = talk();
+    coach.say('Why?');
+    await coach.reply('Both read first.', { do: 'show' });
+    assert.deepEqual([coach.lines(), coach.view().awaited], [['Why?', 'Both read first.'], null]);
+  });
+
   it('give each variant its own title, so that a verdict names the design that ran', async () => {
     const coach = talk();
     coach.say(`So ${SAID}.`);
@@ -167,6 +174,45 @@ describe('data that a brief asks for', () => {
     for (const words of ['One.', 'Two.', 'Three.']) await coach.reply(words, { do: 'story', title: 'Bad' });
     const { attachments, awaited } = coach.view();
     assert.deepEqual([coach.lines(), attachments[1].proposal, awaited], [['My résumé', 'Three.'], undefined, null]);
+  });
+});
+
+describe('a request about a thread with every kind of line', () => {
+  const said = [
+    { from: 'candidate', text: 'First?', selection: 'Passage one' },
+    { from: 'interviewer', text: 'It depends.', action: '{"do":"state"}' },
+    { from: 'candidate', text: 'Second?' },
+    { from: 'interviewer', text: '' },
+    { from: 'note', text: 'Send it again.' },
+    { from: 'interviewer', text: 'Like this.' },
+    { from: 'candidate', text: 'The stated design', isConfirmed: true },
+    { from: 'candidate', text: 'Third?', selection: 'Passage two' },
+    { from: 'run', text: 'No result.' },
+  ];
+  const requestWith = (course?) =>
+    coachRequests({ ...EMPTY_THREAD, said }, { brief: PAGE, guide: '', level: 'senior', course }).next().value;
+
+  it('gives each line its role, and the mark of who wrote it', () =>
+    assert.deepEqual(
+      requestWith()
+        .slice(1, -1)
+        .map(({ role, text }) => `${role}: ${text}`),
+      [
+        'user: > First?\n(They have selected this passage:)\n» Passage one',
+        'assistant: It depends.\n{"do":"state"}',
+        'user: > Second?',
+        'user: (Send it again.)',
+        'assistant: Like this.',
+        'user: (They confirm the design that you stated, so the translator gets it as their words.)',
+        'user: > Third?\n(They have selected this passage:)\n» Passage two',
+        'user: | No result.',
+      ],
+    ));
+
+  it("searches the course for the learner's last two messages and their selections, the latest first", () => {
+    const queries: string[] = [];
+    requestWith({ entries: [], find: (query) => (queries.push(query), []) });
+    assert.deepEqual(queries, ['Third? Passage two Second?']);
   });
 });
 

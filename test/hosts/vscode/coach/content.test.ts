@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { linesOf } from '#harness/expected.ts';
 import { until } from '#harness/until.ts';
 import { CLOCKS, COURSE } from '../../../transcripts/kit/course.ts';
@@ -47,6 +48,43 @@ describe("the coach's view", () => {
     assert.deepEqual([holders(), textsOf(await state())], [[], []]);
   });
 
+  it('is about the whole course without a page, and its box says so', async () => {
+    const { run, state } = await openEditor(PACK);
+    await run('ask');
+    const { title, placeholder } = (await state()).page;
+    assert.deepEqual([title, placeholder], ['The whole course', 'Ask about the course']);
+    await run('openLesson', CLOCKS);
+    assert.equal((await state()).page.placeholder, 'Ask about this page');
+  });
+
+  it('keeps a draft through a restart, although nothing was sent yet', async () => {
+    const { editor, run, coach, state } = await openEditor(PACK);
+    await run('ask');
+    await coach('keepDraft', { text: 'Half a' });
+    editor.restart();
+    await run('ask');
+    assert.equal((await state()).draft, 'Half a');
+  });
+
+  it('asks in a modal dialog before it deletes, and offers to delete all threads if there are several', async () => {
+    const { editor, fake, run, ask, coach } = await openEditor(PACK);
+    const answers = [undefined, 'Delete All 2 Conversations'];
+    const asked = mock.method(fake.vscode.window, 'showWarningMessage', async () => answers.shift());
+    const countAfterRemoval = async () => (await coach('remove'), editor.disk.files('storage/threads').length);
+    await ask();
+    assert.equal(await countAfterRemoval(), 1);
+    await run('openLesson', CLOCKS);
+    await ask();
+    assert.equal(await countAfterRemoval(), 0);
+    assert.deepEqual(
+      asked.mock.calls.map(({ arguments: [, { modal }, ...choices] }) => [modal, ...choices]),
+      [
+        [true, 'Delete'],
+        [true, 'Delete', 'Delete All 2 Conversations'],
+      ],
+    );
+  });
+
   it('is off during an assessment, on every page, until that is over', async () => {
     const { editor, run, call, coach, ask, state, sent } = await openEditor(PACK);
     await linesOf(editor.runs('takeAssessment', 'Basics'));
@@ -86,6 +124,15 @@ describe("the coach's view", () => {
       await assert.rejects(coach('askAgain'), /no language model/u);
     });
 
+  it("hides the search's passages once it has a model", async () => {
+    const { fake, ask, state } = await openEditor(PACK);
+    fake.settings.set('distributedSystemsMastery.useLanguageModel', false);
+    await ask('lease holder');
+    assert.equal((await state()).found.query, 'lease holder');
+    fake.settings.set('distributedSystemsMastery.useLanguageModel', true);
+    assert.equal((await state()).found, null);
+  });
+
   it("lets a button's question wait in the box until the learner has sent this model one themselves", async () => {
     const { run, ask, state, sent, settled } = await openEditor(PACK);
     await run('ask', { question: 'Is my cost right?' });
@@ -94,6 +141,27 @@ describe("the coach's view", () => {
     await run('ask', { question: 'And my reply?' });
     await settled();
     assert.deepEqual(textsOf(await state()), ['Is my cost right?', 'Yes.', 'And my reply?', 'Yes.']);
+  });
+
+  it("offers a button's question until the draft has it, and then no more", async () => {
+    const { run, coach, state } = await openEditor(PACK);
+    await run('ask', { question: 'Is my cost right?' });
+    const preparedAfter = async (text: string) => (await coach('keepDraft', { text }), (await state()).prepared);
+    assert.equal(await preparedAfter('Half a'), 'Is my cost right?');
+    assert.equal(await preparedAfter('Half a\nIs my cost right?'), '');
+  });
+
+  it('adds a reply to the thread that it answers, although another window has changed the stored one', async () => {
+    const { editor, run, coach, state, settled, replies, sent } = await openEditor(PACK);
+    const reply = Promise.withResolvers<string>();
+    replies.push(reply.promise);
+    await run('ask');
+    await coach('say', { text: 'Why?' });
+    await until(() => sent.length === 1, 'the model is asked');
+    await editor.parts.panels.coach.services.storage.threads.update('course', { draft: 'From another window' });
+    reply.resolve('Because.');
+    await settled();
+    assert.deepEqual(textsOf(await state()), ['Why?', 'Because.']);
   });
 
   it('links only to places that exist', async () => {
@@ -117,10 +185,11 @@ describe("the coach's view", () => {
     assert.deepEqual([kind, title, report.verdict], ['flow', 'One seat', 'unsafe']);
   });
 
-  it('refuses a message that is too long, and sends none of it', async () => {
+  it('takes a message of up to 40,000 characters, and sends none of a longer one', async () => {
     const { ask, sent } = await openEditor(PACK);
     await assert.rejects(ask('x'.repeat(40_001)), /has 40,001 characters, and the limit is 40,000/u);
     assert.deepEqual(sent, []);
+    assert.ok((await ask('x'.repeat(40_000))).includes('x'.repeat(40_000)));
   });
 });
 
@@ -148,6 +217,19 @@ describe("a thread's model", () => {
     await run('openLesson', CLOCKS);
     await ask();
     assert.deepEqual([(await state()).thread.model, sent.length, other.length], ['test::stand-in', 2, 1]);
+  });
+
+  it('is changed for the thread that asked, even if another page opens during the choice', async () => {
+    const { editor, fake, run, state, choose } = await begun();
+    const { showQuickPick } = fake.vscode.window;
+    mock.method(fake.vscode.window, 'showQuickPick', async (...given) => {
+      await run('openSimulation', { ...CLOCKS, itemId: 'tick' });
+      return showQuickPick(...given);
+    });
+    await choose('Other');
+    editor.parts.panels.simulation.closeAll();
+    await run('openLesson', CLOCKS);
+    assert.equal((await state()).thread.model, 'test::other');
   });
 
   it('can be changed while it answers', async () => {
