@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { migrate } from '#course/interview/legacy/index.ts';
 import { viewOfDebrief } from '#course/interview/talk/debrief.ts';
+import { ABOUT_GAPS } from '#course/interview/talk/feedback.ts';
 import { tellFeedback } from '#course/interview/talk/told-feedback.ts';
 import { InterviewState } from '#shared/contract/interview/interview.ts';
 import { open } from '../box-office.ts';
@@ -146,6 +147,25 @@ Crash after each step.`,
     assert.deepEqual([...shown], ['false,0,', 'true,0,', 'true,1,', 'true,2,', 'true,3,', 'true,4,']);
   });
 
+  it('counts an empty reply as none, so the next one shows while it arrives', async () => {
+    const mock = await judged(['']);
+    assert.equal(mock.view().debrief.hasFeedback, false);
+    mock.send({ kind: 'askAgain' });
+    assert.deepEqual(titlesIn(viewOfDebrief(mock.interview(), WHOLE)), TITLES);
+  });
+
+  it('words no verdict and no level above prose, which has its own, unless the verdict has a reason', async () => {
+    const topOf = async (verdict: object) => {
+      const { headline, reason } = (await judged(['Too vague.', verdict])).view().debrief;
+      return [headline, reason];
+    };
+    assert.deepEqual(await topOf({ ...VERDICT, reason: null }), ['', '']);
+    assert.deepEqual(await topOf(VERDICT), [
+      'No hire for senior, but close',
+      `You performed at mid-level. ${VERDICT.reason}`,
+    ]);
+  });
+
   it('stays through worse replies, until a better one replaces it', async () => {
     const mock = await ended();
     mock.send({ kind: 'replied', text: linesOf(PARTS.slice(0, 7)), isBroken: true });
@@ -180,6 +200,10 @@ Crash after each step.`,
     assert.deepEqual(scorecard, [{ title: 'Your own part', rating: 'below', reason: 'Always we' }]);
     assert.deepEqual([stories[0].principle, tellings.map(({ title }) => title)], ['Ownership', ['Export']]);
   });
+});
+
+describe("an assistant's feedback", () => {
+  it('is asked for with the number of gaps that it may have', () => assert.match(ABOUT_GAPS, /^2 to 4 weaknesses/u));
 });
 
 describe('a debrief that 0.11.0 has stored', () => {
