@@ -114,6 +114,12 @@ describe('the plan until an interview', () => {
     assert.deepEqual(plan(NO_PROGRESS, 0), [['page']]);
   });
 
+  it("keeps an open rehearsal on the last day's stored list, although no day is left to plan", () => {
+    const learner = { progress: NO_PROGRESS, past: [] };
+    const { days, path } = buildInterviewPlan(learner, [pack], noon, noon + DAY, ['rehearsal', 'page', 'rest']);
+    assert.deepEqual([days[0].map(named), path.map(named)], [['rehearsal', 'page', 'rest'], ['rehearsal']]);
+  });
+
   it('names only scenarios in which something runs', () => {
     const kinds = ['dive', 'race'];
     const questions = kinds.map((kind, index) => ({ ...designs.questions[index], challenges: [{ kind }] }));

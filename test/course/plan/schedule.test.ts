@@ -62,6 +62,9 @@ describe('the baseline of a plan', () => {
   it('has no mock without the one before it', () =>
     assert.deepEqual(show(baseline([session(9, 'm50'), session(1, 'mm50'), session(2, 'a50')], 1)), ['0: a50']));
 
+  it('has no part of a session whose mock lacks the one before it', () =>
+    assert.deepEqual(show(baseline([session(9, 'm50'), session(1, 'a5 mm45')], 1)), ['0: m50']));
+
   it('has only stories on the last day, as far as they fit', () =>
     assert.deepEqual(show(baseline([session(2, 's15 ss15 sss15'), session(1, 'a50'), session(3, 'b5')], 1)), [
       '0: a50',
