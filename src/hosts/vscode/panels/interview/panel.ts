@@ -11,6 +11,7 @@ import { requirePrompt } from '#course/interview/any-question.ts';
 import type { InterviewEvent } from '#course/interview/events.ts';
 import type { Interview } from '#course/interview/interview.ts';
 import { pastInterviews } from '#course/interview/past.ts';
+import { isDefended } from '#course/interview/talk/conversation.ts';
 import { chooseOwnDrawing } from '#course/interview/report/drawings.ts';
 import { findHarderScenario } from '#course/interview/report/harder.ts';
 import { shortenNames } from '#course/interview/report/short-names.ts';
@@ -315,7 +316,10 @@ class InterviewContent implements PanelContent<InterviewContract> {
     const { vscode, written, progress } = this.services;
     const past = this.isFinished() ? pastInterviews(written.all) : [];
     const mock = past.find(({ at }) => at === this.interview.set.since);
-    const why = mock && countingInWords(vscode, mock, past, progress.current);
+    // The feedback can say that a design was defended, and reaches the page before the stored round has it.
+    const { isSpoken, state } = this.interview;
+    const latest = isSpoken && { isDefended: isDefended(state.conversation!) };
+    const why = mock && countingInWords(vscode, { ...mock, ...latest }, past, progress.current);
     return why ? { whyNotCounted: `${why}.` } : {};
   }
 

@@ -97,6 +97,23 @@ describe('a mock interview in its panel', () => {
     );
   });
 
+  it("never says that a defended mock doesn't count, not even while its feedback is being stored", async () => {
+    const feedback = Promise.withResolvers<string>();
+    const answers = ['Welcome.', feedback.promise];
+    learner.models.push(fakeModel(() => [answers.shift()]));
+    const live = await open();
+    await live.methods.begin({ mode: 'mock', minutes: 45 }, signal);
+    const [{ id: model }] = (await live.state()).interviewers;
+    await live.methods.converse({ model, level: 'senior', remembers: false }, signal);
+    await until(async () => !(await live.state()).conversation.awaited, 'the opening');
+    await live.methods.endConversation({ text: 'A queue.', design: '' }, signal);
+    assert.equal(pastInterviews(learner.written.all)[0].isDefended, false);
+    learner.written.keep = () => new Promise(() => undefined);
+    feedback.resolve(linesOf([VERDICT]));
+    await until(async () => !(await live.state()).conversation.awaited, 'the feedback');
+    assert.equal((await live.state()).whyNotCounted, undefined);
+  });
+
   it("leaves a question's own answer alone, and opens the designs of the solution only at the end", async () => {
     await learner.written.keep('sample/order/question/shop', 'Handed in.');
     const panel = await open();
