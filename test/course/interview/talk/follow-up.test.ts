@@ -52,6 +52,15 @@ describe('a question about the feedback', () => {
     assert.deepEqual(statesIn(mock), ['open', 'withdrawn', 'open', 'open']);
   });
 
+  it('goes to the model that the candidate has chosen for it, as a redo does', async () => {
+    const mock = await judged();
+    mock.send({ kind: 'discuss', text: 'Why?', model: 'second' });
+    assert.equal(mock.conversation().model, 'second');
+    await mock.reply('Because.');
+    mock.send({ kind: 'redo', gap: HABIT.gap, model: 'third' });
+    assert.equal(mock.conversation().model, 'third');
+  });
+
   it('is kept through a failure and a reload', async () => {
     const mock = await judged();
     discuss(mock, 'Why?');
@@ -128,6 +137,15 @@ describe('a redo', () => {
         ['ask', null],
       ],
     );
+  });
+
+  it("can't withdraw a point of the feedback", async () => {
+    const mock = await judged();
+    redo(mock, HABIT);
+    discuss(mock, 'The guarantee is order.');
+    await mock.reply('Better.', { corrects: 4, text: 'You name it now.', withdrawn: true }, { outcome: 'meets' });
+    const { outcome, correction } = mock.view().debrief.gaps[3];
+    assert.deepEqual([outcome, correction], ['meets', '']);
   });
 
   it('leaves no trace without an answer, and keeps one that was given', async () => {
