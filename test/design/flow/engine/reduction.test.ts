@@ -16,6 +16,8 @@ const CONSUMERS = [
 ];
 
 function flowOf(random) {
+  const database = random.pick(['PostgreSQL', 'MySQL']);
+  const box = database.toLowerCase();
   const statement = () => {
     const [table, id] = [random.pick(['a', 'b', 'c']), random.pick([1, 1, 2])];
     return random.pick([
@@ -28,14 +30,14 @@ function flowOf(random) {
       'insert into d (v) values (:n)\nn = select max(id) from d',
       'delete from c where v > 1',
       'n = incr k\nexpire k 10',
-      'lock l in box0\nn = select sum(v) from b\nunlock l in box0',
+      `lock l in ${box}\nn = select sum(v) from b\nunlock l in ${box}`,
       'publish to work',
     ]);
   };
   const block = () => {
     const level = random.pick(['', 'repeatable read', 'serializable', undefined, undefined]);
     const statements = Array.from({ length: random.pick([1, 2]) }, statement);
-    return level === undefined ? statements : [`begin in box0 ${level}`, ...statements, 'commit'];
+    return level === undefined ? statements : [`begin in ${box} ${level}`, ...statements, 'commit'];
   };
   const faults = random.pick(['', '', ', crash', ', timeout', ', lock expiry, redelivery']);
   const operations = Array.from({ length: faults ? 2 : 3 }, (_, number) =>
@@ -46,7 +48,7 @@ function flowOf(random) {
   // Each message is another attempt, and the full search has to finish.
   if (operations.split('publish').length > 3) return flowOf(random);
   return [
-    `stores: ${random.pick(['PostgreSQL', 'MySQL'])}, Redis, Kafka`,
+    `stores: ${database}, Redis, Kafka`,
     ...['a', 'b', 'c'].map((table) => `table ${table} (id int primary key, v int)\ninsert into ${table} values (1, 1)`),
     'table d (id serial primary key, v int unique)',
     operations,
