@@ -156,7 +156,7 @@ function timerHint(since: Turn, question: string, history: History): string {
   const timeout = later.find(({ cause }) => cause === 'timer');
   // A timer that has fired sooner too may be the heartbeat's, or one that polls a deadline.
   if (timeout && timeout !== turns.find(({ cause }) => cause === 'timer'))
-    return `Its timers go on firing, but no term begins. ${question} If so, follow that timer through onTimer().`;
+    return `Its timers go on firing, but no term begins. ${question} If the election timer is set, follow it through onTimer().`;
   if (timeout)
     return `A timer fires ${Math.round(timeout.now - since.now)} ms later, but no term begins. When the election timeout ends, a follower or a candidate starts the next term and asks for votes.`;
   const { got } = later.findLast((turn) => turn.got) ?? {};
