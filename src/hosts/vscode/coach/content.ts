@@ -103,7 +103,7 @@ export class CoachContent implements PanelContent<CoachContract> {
     const view = viewOfThread(thread, activity, (data) => proposals?.show(data));
     const places = await this.findPlaces([...view.said.map(({ text }) => text), view.partial].join('\n'));
     // The index takes seconds to build, which pass while the learner types. If it fails, the question reports that.
-    if (!proposals) index.get().catch(() => undefined);
+    if (!proposals && this.following.exam === null) index.get().catch(() => undefined);
     return {
       page: {
         key,
