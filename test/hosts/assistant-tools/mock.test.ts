@@ -168,9 +168,9 @@ describe('a mock that an assistant leads', function () {
     assert.match(await end(), /that ran\n\n1\. One seat: One fan gets the seat.*\n\n/u);
   });
 
-  for (const [retried, number] of [
-    [{ replaces: 1 }, 1],
-    [{}, 2],
+  for (const { retried, number } of [
+    { retried: { replaces: 1 }, number: 1 },
+    { retried: {}, number: 2 },
   ])
     it(`can retry a correction with ${JSON.stringify(retried)}, after its design was refused`, async () => {
       const { run, end } = await start(undefined, new Map());
