@@ -19,9 +19,10 @@ const ANSWER = 'Each seat is a row, and a hold is a conditional update that expi
 /** @param count the number of rounds, and of stories */
 export async function exportVeteran(count: number): Promise<string> {
   const round = await playRound();
-  const rounds = Array.from({ length: count }, (_, index) =>
-    writtenInterview({ ...round, at: Date.now() - (index + 1) * HOURS_BETWEEN_ROUNDS * 3_600_000 }),
-  );
+  const rounds = Array.from({ length: count }, (_, index) => {
+    const at = Date.now() - (index + 1) * HOURS_BETWEEN_ROUNDS * 3_600_000;
+    return writtenInterview({ ...round, at, panel: { ...round.panel, set: { ...round.panel.set, since: at } } });
+  });
   const stories = Array.from({ length: count }, (_, index) => {
     const [story] = STORIES_TOLD;
     const at = index + 1;
