@@ -314,12 +314,13 @@ class InterviewContent implements PanelContent<InterviewContract> {
   /** Whether a mock counts depends on the learner's earlier mocks and reading, which the interview doesn't know. */
   private explainCounting(): Pick<InterviewState, 'whyNotCounted'> {
     const { vscode, written, progress } = this.services;
-    const past = this.isFinished() ? pastInterviews(written.all) : [];
-    const mock = past.find(({ at }) => at === this.interview.set.since);
+    if (!this.isFinished()) return {};
     // The feedback can say that a design was defended, and reaches the page before the stored round has it.
-    const { isSpoken, state } = this.interview;
+    const { isSpoken, state, set } = this.interview;
     const latest = isSpoken && { isDefended: isDefended(state.conversation!) };
-    const why = mock && countingInWords(vscode, { ...mock, ...latest }, past, progress.current);
+    const past = pastInterviews(written.all).map((each) => (each.at === set.since ? { ...each, ...latest } : each));
+    const mock = past.find(({ at }) => at === set.since);
+    const why = mock && countingInWords(vscode, mock, past, progress.current);
     return why ? { whyNotCounted: `${why}.` } : {};
   }
 
