@@ -6,7 +6,7 @@ import { npmInstallFiles } from '#scripts/lib/npm.ts';
 import { cacheFolder, root } from '#scripts/lib/project.ts';
 
 /** The release before this one. */
-export const PREVIOUS = { version: '0.11.0', commit: 'ca650f14' };
+export const PREVIOUS = { version: '0.12.0', commit: 'e0199b8b' };
 
 /** Takes a commit from git's history, and installs the libraries that it had. @returns its folder */
 export async function checkOut(commit: string): Promise<string> {
