@@ -20,10 +20,11 @@ import path from 'node:path';
 import { isGreen } from '#harness/counts.ts';
 import { variablesFor } from './lib/pinned-toolchains.ts';
 import { cacheFolder } from './lib/project.ts';
-import { chooseSuites, UsageError } from './test/arguments.ts';
+import { chooseSuites } from './test/arguments.ts';
 import { runSuites, withoutRepeats } from './test/run-suites.ts';
 import { recordTimes, saveTimes } from './test/times.ts';
 import { narrowSuites, readUnfinished, trackRun, type Unfinished } from './test/unfinished.ts';
+import { UsageError } from './test/usage-error.ts';
 
 const unfinishedFile = path.join(cacheFolder, 'unfinished.json');
 

@@ -19,9 +19,7 @@ import {
   type SuiteName,
   type SuiteOptions,
 } from './suites.ts';
-
-/** A mistake on the command line. Its message says all there is to know, so no stack is printed. */
-export class UsageError extends Error {}
+import { UsageError } from './usage-error.ts';
 
 export interface Choice {
   readonly suites: readonly Suite[];

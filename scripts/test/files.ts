@@ -3,6 +3,10 @@ import { globSync } from 'node:fs';
 import path from 'node:path';
 import { root } from '../lib/project.ts';
 import { usesHelper } from './dependencies.ts';
+import { tagOf } from './tags.ts';
+
+/** Runs everything in the built-in course, which takes longer than any other file. */
+export const WHOLE_COURSE = 'test/authoring/check/core-pack.test.ts';
 
 export function testFiles(patterns: string | readonly string[]): readonly string[] {
   return globSync(patterns, { cwd: root })
@@ -15,6 +19,15 @@ const IN_OTHER_SUITES = /^test\/(?:host|runtimes|full|windows|oldest|fixtures)\/
 /** All tests that need neither an editor nor a browser, and aren't campaigns. */
 export function nodeTests(): readonly string[] {
   return testFiles('test/**/*.test.ts').filter((file) => !IN_OTHER_SUITES.test(file) && !opensBrowser(file));
+}
+
+/** Whether `npm test` leaves a test in Node to the suite `sweeps`, because it takes seconds. */
+export function isSweep(file: string): boolean {
+  return tagOf(file) !== undefined || needsToolchains(file);
+}
+
+export function isInSecondHalf(file: string): boolean {
+  return tagOf(file) === 'second-half';
 }
 
 export function browserTests(): readonly string[] {

@@ -9,7 +9,7 @@ import { ensurePinned, type Toolchains } from '../lib/pinned-toolchains.ts';
 import { inProject } from '../lib/project.ts';
 import { run } from '../lib/run.ts';
 import { newestServer, serverCommand } from '../vscode-server/install.ts';
-import { needsOldestNode, needsToolchains, opensBrowser, opensEditor, readsBuild } from './files.ts';
+import { isInSecondHalf, needsOldestNode, needsToolchains, opensBrowser, opensEditor, readsBuild } from './files.ts';
 import type { Job } from './run-suites.ts';
 import { inWindow } from './second-try.ts';
 import { Workers, type Environment } from './workers.ts';
@@ -124,15 +124,15 @@ export function fileJobs(files: readonly string[], options: FileOptions): readon
       const report = await workers.run({ ...own, files: [file], timeout, grep, isVerbose: files.length === 1 });
       return report && expectsTests ? requireTests(file, report) : report;
     };
-    if (opensEditor(file)) return { name: file, ...IN_EDITOR, run: inBrowser(() => inWindow(attempt)) };
-    if (opensBrowser(file))
-      return { name: file, after: [BUILD, chromium.name], run: inBrowser(() => inWindow(attempt)) };
+    const job = { name: file, isInSecondHalf: isInSecondHalf(file) };
+    if (opensEditor(file)) return { ...job, ...IN_EDITOR, run: inBrowser(() => inWindow(attempt)) };
+    if (opensBrowser(file)) return { ...job, after: [BUILD, chromium.name], run: inBrowser(() => inWindow(attempt)) };
     const after = [
       needsToolchains(file) ? toolchains.name : [],
       needsOldestNode(file) ? oldNode.name : [],
       readsBuild(file) ? BUILD : [],
     ].flat();
-    return { name: file, after, run: attempt };
+    return { ...job, after, run: attempt };
   });
 }
 
@@ -146,7 +146,12 @@ export function requireTests(file: string, report: Report): Report {
 export function sharedWindowJob(files: readonly string[], { grep, vscode = newestServer }: TestOptions): Job {
   const workers = new Workers({ DSM_VSCODE_SERVER: vscode });
   const attempt = () => workers.run({ files, timeout: TIMEOUT_MS, grep, isVerbose: false });
-  return { name: 'shared window', ...IN_EDITOR, run: inBrowser(() => inWindow(attempt)) };
+  return {
+    name: 'shared window',
+    isInSecondHalf: files.every(isInSecondHalf),
+    ...IN_EDITOR,
+    run: inBrowser(() => inWindow(attempt)),
+  };
 }
 
 /** Makes a job wait for the build. This is for tests that run the built product, in Node or in Chromium. */
@@ -158,6 +163,7 @@ export function afterBuild(job: Job): Job {
 export function serverJob(scenario: Scenario, { vscode = newestServer, grep }: TestOptions): Job {
   return {
     name: `window ${scenario.name}`,
+    isInSecondHalf: scenario.isInSecondHalf === true,
     lock: IN_EDITOR.lock,
     after: [...IN_EDITOR.after, ...(scenario.needsToolchains ? [toolchains.name] : [])],
     run: inBrowser(async () => {

@@ -4,10 +4,8 @@ import path from 'node:path';
 import { inProject } from '../lib/project.ts';
 import { countImportsBetween, dependsOn, listDefinitions, typeOf, usesHelper } from './dependencies.ts';
 import { findPlayers, titlesOf } from './expected-output.ts';
-import { browserTests, nodeTests, opensBrowser, testFiles } from './files.ts';
+import { browserTests, isInSecondHalf, isSweep, nodeTests, opensBrowser, testFiles } from './files.ts';
 import { GUARDS } from './guards.ts';
-import { findHalf } from './halves.ts';
-import { isSweep } from './sweeps.ts';
 import { LONG_JOB_SECONDS, savedTimes } from './times.ts';
 
 /** A test file, or a part of one. */
@@ -18,6 +16,8 @@ export interface Guard {
   /** A pattern for the titles of the tests to run; all of them by default. */
   readonly titles?: string;
   readonly seconds: number;
+  /** Whether the test is the source file's own, which runs first, however long it takes. */
+  readonly isOwn?: boolean;
 }
 
 /** The sum of the tests' times. On two cores, that leaves room in a minute for a build and for starting processes. */
@@ -33,9 +33,31 @@ export function findNearestTests(source: string): { chosen: readonly Guard[]; le
     .filter((test) => usesHelper(test, source))
     .map(wholeFile);
   const listed = listNames(source).flatMap((name) => resolveName(name, source));
-  const guards = [...importers.filter((test) => !isLong(test)), ...listed, ...importers];
+  const folder = path.posix.dirname(`test/${mirrorOf(source)}`);
+  const isNear = (test: Guard): boolean => !isLong(test) || path.posix.dirname(test.file) === folder;
+  const near = importers.filter(isNear).sort((a, b) => a.seconds - b.seconds);
+  const guards = [...findOwnTests(source), ...near, ...listed, ...importers];
   const relevant = guards.filter(({ file }) => !isForOtherDriver(file, source));
   return fitIntoBudget(relevant, MAX_SECONDS);
+}
+
+/** The name of the place below `test/` that corresponds to a source file or folder. */
+function mirrorOf(place: string): string {
+  return place.replace(/^src\/|\.\w+$/g, '').replace(/^scripts\/(?:.*\/)?/, 'tooling/');
+}
+
+/** The test that is named after a source file, or else after its folder, or else the closest one in that folder. */
+function findOwnTests(source: string): readonly Guard[] {
+  const folder = mirrorOf(path.posix.dirname(source));
+  const named = testFiles(`test/${mirrorOf(source)}.test.ts`).filter((test) => canRunFor(source).has(test));
+  const inFolder = (pattern: string): readonly Guard[] =>
+    rankByImports(
+      testFiles(`test/${pattern}.test.ts`).filter((test) => !opensBrowser(test) && canRunFor(source).has(test)),
+      source,
+    );
+  const own =
+    named.map(wholeFile)[0] ?? inFolder(`${folder}/${path.posix.basename(folder)}`)[0] ?? inFolder(`${folder}/*`)[0];
+  return own ? [{ ...own, isOwn: true }] : [];
 }
 
 /** The grader loads all drivers as one folder, so only a test's name tells that it runs another language's. */
@@ -72,7 +94,7 @@ export function listNames(source: string): readonly string[] {
   if (outermost < 0) return ['**/*'];
   return places.slice(0, outermost + 1).flatMap((place) => {
     const named = keysOf(place).flatMap((key) => GUARDS[key]!.flatMap((name) => fillIn(name, place, source)));
-    const mirror = place.replace(/^src\/|\.\w+$/g, '');
+    const mirror = mirrorOf(place);
     return [...named, mirror, ...(place === source ? [] : [`${mirror}/**/*`])];
   });
 }
@@ -142,7 +164,7 @@ function isLong({ seconds }: Guard): boolean {
 function wholeFile(file: string): Guard {
   const usual = isSweep(file) || opensBrowser(file) ? SECONDS_OF.other : SECONDS_OF.unitTest;
   // A test is in the second half because it's long, so without a record it can't be assumed to fit.
-  return { name: file, file, seconds: times[file] ?? (findHalf(file) === 'gate' ? usual : Infinity) };
+  return { name: file, file, seconds: times[file] ?? (isInSecondHalf(file) ? Infinity : usual) };
 }
 
 /** A part takes its share of its file's time, and as long as a unit test to load. */

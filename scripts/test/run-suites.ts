@@ -11,6 +11,8 @@ import { LONG_JOB_SECONDS, savedTimes } from './times.ts';
 export interface Job extends Scheduled {
   /** The name of a job that checks all that this one does, and replaces it in a run that has both. */
   readonly partOf?: string;
+  /** Whether the job belongs to the second half of CI, and not to the gate. */
+  readonly isInSecondHalf?: boolean;
   /** Runs the job. Resolves to undefined if it ended before it could count its tests. */
   readonly run: () => Promise<Counts | undefined>;
 }

@@ -10,6 +10,8 @@ export interface Scheduled {
   readonly isBackground?: boolean;
   /** Whether the job belongs to the first phase, as static checks and unit tests do. */
   readonly isEarly?: boolean;
+  /** Whether the job starts before the others of its phase, however short it is. */
+  readonly isUrgent?: boolean;
 }
 
 /**
@@ -24,7 +26,8 @@ export async function schedule<Job extends Scheduled>(
 ): Promise<void> {
   const awaited = new Set(jobs.flatMap(({ after = [] }) => after));
   // Jobs that share a lock add up to one long job.
-  const urgency = ({ name, lock }: Job): number => (awaited.has(name) ? 2 : Number(lock !== undefined));
+  const urgency = ({ name, lock, isUrgent }: Job): number =>
+    isUrgent || awaited.has(name) ? 2 : Number(lock !== undefined);
   let waiting = jobs.toSorted((one, other) => urgency(other) - urgency(one) || secondsOf(other) - secondsOf(one));
   const unfinished = new Set(jobs.map(({ name }) => name));
   const running = new Map<Job, Promise<void>>();

@@ -6,8 +6,18 @@ import { inProject } from '../lib/project.ts';
 import { WITH_FEWER_COLLECTIONS } from '../lib/run.ts';
 import { changedFilesIfKnown } from './changed-files.ts';
 import { dependsOn } from './dependencies.ts';
-import { browserTests, drawsSeeds, isCampaign, needsToolchains, nodeTests, opensBrowser, testFiles } from './files.ts';
-import { findHalf, onOldestToolchains, withAllSeeds, type Half } from './halves.ts';
+import {
+  browserTests,
+  drawsSeeds,
+  isCampaign,
+  isInSecondHalf,
+  isSweep,
+  needsToolchains,
+  nodeTests,
+  opensBrowser,
+  testFiles,
+  WHOLE_COURSE,
+} from './files.ts';
 import {
   afterBuild,
   BUILD,
@@ -24,7 +34,6 @@ import {
 import type { Guard } from './nearest.ts';
 import { changedTopics, CRAWL, selectPanelTests } from './panel-tests.ts';
 import type { Job, Suite } from './run-suites.ts';
-import { isSweep, WHOLE_COURSE } from './sweeps.ts';
 
 export interface SuiteOptions extends TestOptions {
   /** The only scenario to run in the host or electron suite. */
@@ -32,7 +41,7 @@ export interface SuiteOptions extends TestOptions {
   /** Changed files. Suites that support this run only what the changes can break. */
   readonly changed?: readonly string[] | undefined;
   /** The half of CI whose jobs to keep; both by default. */
-  readonly half?: Half | undefined;
+  readonly half?: 'gate' | 'second-half' | undefined;
 }
 
 const MINUTE = 60_000;
@@ -126,7 +135,11 @@ export const integrationSuites: readonly SuiteName[] = [
 export function buildSuite(name: SuiteName, options: SuiteOptions = {}): Suite {
   const { changed, half } = options;
   const jobs = definitions[name](options).filter(
-    (job) => !half || job === BUILD_ALL || job === INSTALL_PINNED.oldest || findHalf(job.name) === half,
+    (job) =>
+      !half ||
+      job === BUILD_ALL ||
+      job === INSTALL_PINNED.oldest ||
+      half === (job.isInSecondHalf ? 'second-half' : 'gate'),
   );
   const mayBeEmpty =
     changed !== undefined ||
@@ -159,7 +172,7 @@ export function nearestSuites(named: readonly string[], all: readonly Guard[], o
 const SLOWDOWN = 4;
 const SPARE_SECONDS = 30;
 
-/** Guards run as in the gate, where their times were measured: on samples, and the unit tests first. */
+/** Guards run as in the gate, where their times were measured: on samples. A file's own tests start first. */
 function guardJobs(guards: readonly Guard[], options: TestOptions): readonly Job[] {
   const byFile = Map.groupBy(guards, ({ file }) => file);
   const optionsOf: FileOptions['optionsOf'] = (file) => {
@@ -169,10 +182,10 @@ function guardJobs(guards: readonly Guard[], options: TestOptions): readonly Job
     return { grep, cpuSeconds: SPARE_SECONDS + SLOWDOWN * usual };
   };
   const env = { ...SAMPLES, DSM_CRAWL: '' };
-  return fileJobs([...byFile.keys()], { ...options, optionsOf, env }).map((job) => ({
-    ...job,
-    isEarly: !isSweep(job.name) && !opensBrowser(job.name),
-  }));
+  return fileJobs([...byFile.keys()], { ...options, optionsOf, env }).map((job) => {
+    const isOwn = byFile.get(job.name)!.some((guard) => guard.isOwn);
+    return { ...job, isUrgent: isOwn, isEarly: isOwn || (!isSweep(job.name) && !opensBrowser(job.name)) };
+  });
 }
 
 /** Without any files, the linter checks all of them. */
@@ -210,6 +223,11 @@ function unit(options: SuiteOptions): readonly Job[] {
   }));
 }
 
+/** The name of the job that repeats a unit test with all of its seeds. The gate runs that test with a tenth of them. */
+function withAllSeeds(file: string): string {
+  return `${file}, all seeds`;
+}
+
 /** What the unit suite leaves out: whole files, and nine in ten seeds of the others. */
 function sweeps(options: SuiteOptions): readonly Job[] {
   const inFull = { ...options, timeout: 10 * MINUTE, env: { DSM_SEEDS: 'all', ...SAMPLES } };
@@ -218,7 +236,7 @@ function sweeps(options: SuiteOptions): readonly Job[] {
     // The check of the whole course uses every core, so an editor beside it would miss its deadlines.
     ...fileJobs([WHOLE_COURSE], inFull).map((job): Job => ({ ...job, lock: 'editor' })),
     ...fileJobs(files, inFull).map((job) =>
-      isSweep(job.name) ? job : { ...job, name: withAllSeeds(job.name), isEarly: true },
+      isSweep(job.name) ? job : { ...job, name: withAllSeeds(job.name), isEarly: true, isInSecondHalf: true },
     ),
   ];
 }
@@ -226,10 +244,13 @@ function sweeps(options: SuiteOptions): readonly Job[] {
 /** The gate's tests of Python, Java and Go once more, on the oldest versions that are supported. */
 function oldestToolchains(options: SuiteOptions): readonly Job[] {
   if (options.half === 'gate') return [];
-  const files = nodeTests().filter((file) => needsToolchains(file) && findHalf(file) === 'gate');
+  const files = nodeTests().filter((file) => needsToolchains(file) && !isInSecondHalf(file));
   const env = { ...SAMPLES, ...variablesFor('oldest') };
   const jobs = fileJobs(files, { ...options, timeout: 10 * MINUTE, env });
-  return [INSTALL_PINNED.oldest, ...jobs.map((job) => ({ ...job, name: onOldestToolchains(job.name) }))];
+  return [
+    INSTALL_PINNED.oldest,
+    ...jobs.map((job) => ({ ...job, name: `${job.name}, oldest toolchains`, isInSecondHalf: true })),
+  ];
 }
 
 /** The jobs of the runtimes suite. With changed files, they are only the tests that they can reach, freshly built. */

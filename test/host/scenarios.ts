@@ -17,6 +17,8 @@ export interface Scenario {
   readonly extensions?: readonly string[];
   /** Whether its tests run or debug code in Python, Java or Go. */
   readonly needsToolchains?: boolean;
+  /** Whether the window opens in the second half of CI, and not in the gate. */
+  readonly isInSecondHalf?: boolean;
   /** Imports the suites, which register themselves with Mocha. */
   readonly suites: () => Promise<unknown>;
 }
@@ -79,6 +81,7 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'two-folders',
+    isInSecondHalf: true,
     workspace: 'two-folders/two-folders.code-workspace',
     trusted: true,
     settings: packs,
@@ -86,6 +89,7 @@ export const scenarios: readonly Scenario[] = [
   },
   {
     name: 'no-folder',
+    isInSecondHalf: true,
     workspace: null,
     trusted: true,
     settings: packs,

@@ -1,3 +1,4 @@
+// @tag second-half
 import { testInstallation } from './installed-dsim.ts';
 import { installFromGit } from './installed.ts';
 

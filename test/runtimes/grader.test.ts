@@ -1,3 +1,4 @@
+// @tag second-half
 /** A browser's worker grades like a child process. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** No shortcut changes a verdict, wherever a solution keeps its state. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';

@@ -1,5 +1,7 @@
+// @tag slow
 import assert from 'node:assert/strict';
-import { chooseSuites, UsageError } from '#scripts/test/arguments.ts';
+import { chooseSuites } from '#scripts/test/arguments.ts';
+import { UsageError } from '#scripts/test/usage-error.ts';
 
 const jobsOf = (...args) => chooseSuites(args).suites.flatMap(({ jobs }) => jobs.map(({ name }) => name));
 

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { inProject } from '#scripts/lib/project.ts';

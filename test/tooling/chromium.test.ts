@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { browserPaths } from '#scripts/lib/chromium.ts';

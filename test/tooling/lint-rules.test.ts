@@ -1,3 +1,4 @@
+// @tag slow
 /** Each rule that this project adds to the linter refuses a small offense and lets its neighbor through. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

@@ -1,12 +1,13 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { mock } from 'node:test';
+import { chooseSuites } from '#scripts/test/arguments.ts';
 import { findDependencies } from '#scripts/test/dependencies.ts';
-import { opensBrowser, testFiles } from '#scripts/test/files.ts';
+import { isInSecondHalf, opensBrowser, testFiles } from '#scripts/test/files.ts';
 import { GUARDS } from '#scripts/test/guards.ts';
-import { findHalf } from '#scripts/test/halves.ts';
 import { findNearestTests, fitIntoBudget, matchName } from '#scripts/test/nearest.ts';
 import { savedTimes } from '#scripts/test/times.ts';
 import { Workers } from '#scripts/test/workers.ts';
@@ -72,6 +73,15 @@ describe('the tests nearest to a file', () => {
       [],
     );
 
+  for (const name of ['simulation/sessions/session', 'simulation/workers/worker-pool', 'course/plan/schedule'])
+    it(`begin with the own test of ${name}, whatever its tag`, () => {
+      const { jobs } = chooseSuites([`src/${name}.ts`]).suites.find((suite) => suite.name === 'nearest');
+      assert.deepEqual(
+        jobs.filter(({ isUrgent, isEarly }) => isUrgent && isEarly).map((job) => job.name),
+        [`test/${name}.test.ts`],
+      );
+    });
+
   it("have a simulation's own tests, and its part of those that try every simulation", () => {
     const chosen = chosenFor('src', 'simulation/catalog/consensus/raft/model/elections.ts');
     assertHas(chosen, [
@@ -121,7 +131,7 @@ describe('the tests nearest to a file', () => {
   it('have no test of the second half whose time is unknown', () => {
     const { chosen } = findNearestTests(['src', 'course/plan/schedule.ts'].join('/'));
     assert.deepEqual(
-      chosen.filter(({ file }) => findHalf(file) === 'second-half' && !(file in savedTimes())),
+      chosen.filter(({ file }) => isInSecondHalf(file) && !(file in savedTimes())),
       [],
     );
   });

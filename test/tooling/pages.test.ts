@@ -1,3 +1,4 @@
+// @tag slow
 /** Checks that the statements and pictures of the public pages are true for this checkout. */
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -7,12 +8,10 @@ import { PINNED } from '#scripts/lib/pinned-toolchains.ts';
 import { inProject } from '#scripts/lib/project.ts';
 import { chooseSuites } from '#scripts/test/arguments.ts';
 import { findPlayers } from '#scripts/test/expected-output.ts';
-import { drawsSeeds, isCampaign, needsToolchains, testFiles } from '#scripts/test/files.ts';
-import { SECOND_HALF_FILES } from '#scripts/test/halves.ts';
+import { drawsSeeds, isCampaign, needsToolchains, testFiles, WHOLE_COURSE } from '#scripts/test/files.ts';
 import { changedTopics, overviews, CRAWL } from '#scripts/test/panel-tests.ts';
 import { withoutRepeats } from '#scripts/test/run-suites.ts';
 import { IN_SHARED_WINDOW, integrationSuites, quickSuites, buildSuite } from '#scripts/test/suites.ts';
-import { SWEEPS, WHOLE_COURSE } from '#scripts/test/sweeps.ts';
 import { scenarios } from '../host/scenarios.ts';
 
 describe('the suites of CI', () => {
@@ -124,10 +123,6 @@ describe('the suites of CI', () => {
     assert.deepEqual(installed, new Set(['install VS Code', 'install Chromium']));
   });
 
-  it('list no file that has been moved or deleted', () => {
-    assert.deepEqual(findMissing([...SWEEPS, ...SECOND_HALF_FILES]), []);
-  });
-
   describe('in two halves', () => {
     const [gate, secondHalf, all] = ['--gate', '--second-half', '--all'].map((flag) =>
       withoutRepeats(chooseSuites([flag]).suites)
@@ -179,12 +174,3 @@ describe('the suites of CI', () => {
     });
   });
 });
-
-/** The names in these patterns that match no file. Each name in braces has to match. */
-function findMissing(patterns) {
-  const expand = (pattern) => {
-    const [, before, names, after] = /^(.*?)\{(.*?)\}(.*)$/.exec(pattern) ?? [];
-    return names ? names.split(',').flatMap((name) => expand(before + name + after)) : [pattern];
-  };
-  return patterns.flatMap(expand).filter((pattern) => testFiles(pattern).length === 0);
-}

@@ -1,3 +1,4 @@
+// @tag slow
 /** The command `npm run validate`, with figures that take no time. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';

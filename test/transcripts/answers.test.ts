@@ -1,3 +1,4 @@
+// @tag slow
 /** What people are told about designs in trouble. dsim/design.txt has a healthy one, with the layout around it. */
 import { FAILURES, type Conditions } from '#shared/contract/design/conditions.ts';
 import { compare } from '#design/report/comparison.ts';

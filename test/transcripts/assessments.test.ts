@@ -1,3 +1,4 @@
+// @tag slow
 /** The verdict on the drawings of every built-in scenario. test/hosts/one-verdict.test.ts shows that no host changes it. */
 import { checksOf } from '#course/pack/design-questions/checks.ts';
 import { assess } from '#design/checks/assess.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** What each protocol's checks say about its planted bugs, in a run with faults that shows one. */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync } from 'node:fs';

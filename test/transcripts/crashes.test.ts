@@ -1,3 +1,4 @@
+// @tag slow
 /** In every simulator, each kind of node is crashed and restarted. The transcript has what the player says meanwhile. */
 import { formatTime } from '#simulation/catalog/kit/format.ts';
 import { chooseSentence } from '#webviews/simulation/player/choose-sentence.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** Design rounds in stages, as a candidate reads them, without a language model. */
 import { inProject } from '#scripts/lib/project.ts';
 import { linesOf } from '#harness/expected.ts';

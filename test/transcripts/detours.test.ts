@@ -1,3 +1,4 @@
+// @tag slow
 /** What happens when people cancel, dismiss a dialog, move files, edit beside a panel or reload the window. */
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import type { DesignState } from '#shared/contract/design/design.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /**
  * A learner plays every built-in design drill, and runs each of its fixes. The text puts each sentence beside what the
  * run measured and what the picture shows.

@@ -1,3 +1,4 @@
+// @tag slow
 /** Every command of `dsim`, with all that it prints and writes. The inputs are untidy on purpose. */
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync } from 'node:fs';

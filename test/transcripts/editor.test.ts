@@ -1,3 +1,4 @@
+// @tag slow
 /** What learners and authors do in the editor, with the tree, Home, dialogs, panels and files that they see. */
 import { readFileSync } from 'node:fs';
 import { inProject } from '#scripts/lib/project.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** What a learner reads when measuring many trials: the form, and the figures for each preset. */
 import assert from 'node:assert/strict';
 import * as v from 'valibot';

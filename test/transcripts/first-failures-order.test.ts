@@ -1,3 +1,4 @@
+// @tag second-half
 /** The failure that a transcript in first-failures records has to be the first that the mutant's author meets. */
 import assert from 'node:assert/strict';
 import { packExercises } from '../course/grader/pack-exercises.ts';

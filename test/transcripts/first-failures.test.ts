@@ -1,3 +1,4 @@
+// @tag slow
 /**
  * What a learner reads first about each wrong solution, below its bug. In a diff, check that the message and the hint
  * still lead to that bug. The first failure is often in an earlier case than the one that the mutant names.

@@ -1,3 +1,4 @@
+// @tag slow
 /**
  * What learners are told about short programs, each of which stands for others of its kind. An input begins with
  * index.ts. `>> NAME` begins another file, `>> cases` the test cases, and `>> with` more of the request, as JSON.

@@ -1,3 +1,4 @@
+// @tag slow
 /** The verdict of every built-in challenge on its tempting design and on its alternative, and on each wrong flow. */
 import assert from 'node:assert/strict';
 import { tabulateGoals } from '#course/interview/challenges/goal-table.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** What the editor offers around files and panels: lenses, problems, tooltips, the Testing view, and their commands. */
 import { cpSync, rmSync } from 'node:fs';
 

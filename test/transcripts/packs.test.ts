@@ -1,3 +1,4 @@
+// @tag slow
 /** What checking a pack tells its author about content that loads, but goes wrong when it runs. */
 import { readFileSync } from 'node:fs';
 import { diagramScript } from '#scripts/lib/diagram-script.ts';

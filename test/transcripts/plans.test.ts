@@ -1,3 +1,4 @@
+// @tag slow
 /** Learners follow a plan of the built-in course to its end. Each does just what Home offers, and reaches its goals. */
 import assert from 'node:assert/strict';
 import { withDailyMinutes } from '#course/progress/preparation.ts';

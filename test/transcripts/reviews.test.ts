@@ -1,3 +1,4 @@
+// @tag slow
 /**
  * The reviews that three kinds of candidate get, and the headlines of good and bad designs. Every statement in a review
  * has to be true of the runs above it.

@@ -1,3 +1,4 @@
+// @tag slow
 /** One of everything in each simulation: its forms, commands, faults, questions, reports and exports. */
 import { readFileSync } from 'node:fs';
 import type {

@@ -1,3 +1,4 @@
+// @tag slow
 /** Every scene of the course: what its text says, and below that what the player shows at that moment. */
 import assert from 'node:assert/strict';
 import { globSync, readdirSync, readFileSync } from 'node:fs';

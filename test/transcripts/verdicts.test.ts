@@ -1,3 +1,4 @@
+// @tag slow
 /** Whole mock interviews: the challenges, and the review without a language model and with four kinds. */
 import assert from 'node:assert/strict';
 import type { InterviewState } from '#shared/contract/interview/interview.ts';

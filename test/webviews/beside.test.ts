@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import type { SimulationSubject } from '#hosts/vscode/panels/simulation/subject.ts';
 import { createSession, restoreSession } from '#harness/sessions.ts';

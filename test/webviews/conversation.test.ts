@@ -1,3 +1,4 @@
+// @tag second-half
 /** An interview as a conversation, with the extension's own side of the panel and a model that follows a script. */
 import assert from 'node:assert/strict';
 import type { Locator, Page } from 'playwright-core';

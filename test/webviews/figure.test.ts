@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { lessonContract } from '#shared/contract/course/lesson.ts';
 import { ELECTION, lessonWithFigures } from '../hosts/vscode/panels/lesson-with-figures.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
 import { until } from '#harness/until.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** Pages as people get them: a file that a browser opens, without the editor or a network. It needs a whole build. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag slow
 /** The layout of the network view: for each simulation as it starts, and as the scenes of the course set it up. */
 import assert from 'node:assert/strict';
 import { globSync } from 'node:fs';

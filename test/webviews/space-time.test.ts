@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import type { SavedPicture } from '#shared/contract/simulation/space-time.ts';
 import { OUTLINES } from '#webviews/simulation/space-time/shapes.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** The picture of a race, on the page that shows one run. */
 import assert from 'node:assert/strict';
 import { mockRunContract } from '#shared/contract/interview/mock-run.ts';

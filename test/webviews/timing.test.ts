@@ -1,3 +1,4 @@
+// @tag second-half
 /** The part of the simulation panel that measures how long something takes, in a browser. */
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';

@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { restoreSession } from '#harness/sessions.ts';
 import { frames } from './panels.ts';

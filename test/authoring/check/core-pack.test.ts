@@ -1,3 +1,4 @@
+// @tag slow
 /**
  * Proves the built-in pack as `dsim check-pack exercises/core` does. CI runs every scene with one seed, grades every
  * starter and solution, and samples the rest. Its transcripts still solve every puzzle, grade every mutant and assess

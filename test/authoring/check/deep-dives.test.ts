@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { checkDeepDives, findFlaws, findGiveaways } from '#authoring/check/deep-dives.ts';
 import { nodeFiles } from '#course/pack/files/node-files.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { diagramScript } from '#scripts/lib/diagram-script.ts';
 import { loadDiagramParser, findDiagramFlaw, type ParseDiagram } from '#authoring/check/diagrams.ts';

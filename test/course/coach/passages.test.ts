@@ -1,3 +1,4 @@
+// @tag slow
 /** Which passages of the built-in course go along with a question. */
 import assert from 'node:assert/strict';
 import { coachRequests } from '#course/coach/requests.ts';

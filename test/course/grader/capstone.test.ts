@@ -1,3 +1,4 @@
+// @tag slow
 /** The three stages of the built-in capstone, whose files build on each other. */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { Verdict } from '#course/grader/verdict.ts';
 import { file, request, resultOf, sourceGrader } from './support.ts';

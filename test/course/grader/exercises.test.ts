@@ -1,3 +1,4 @@
+// @tag second-half
 /**
  * Checks that only the built-in exercises have to pass: enough mutants, and more correct solutions
  * (test/fixtures/lab/alternatives), only for the tests. The checks for the exercises of any pack are in

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { SearchedWorld, SearchOptions } from '#course/grader/grading/api.ts';
 import { ExpectationError } from '#course/grader/grading/failures.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { truncate } from '#course/grader/truncate.ts';
 import { VerdictBuilder } from '#course/grader/verdict-builder.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** Tests the parts of the worker grader that need no browser. The rest is in test/runtimes/grader.test.ts. */
 import assert from 'node:assert/strict';
 import { AsyncLocalStorage } from 'node:async_hooks';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** Whatever a learner's method returns, the built-in tests give a verdict, and never crash. */
 import assert from 'node:assert/strict';
 import { ExpectationError } from '#course/grader/grading/failures.ts';

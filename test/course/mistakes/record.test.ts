@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { collectMistakes, returningQuestions } from '#course/mistakes/record.ts';
 import { questionsOf } from '#course/practice/topic-question.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** A senior prepares for Amazon with the built-in course. */
 import assert from 'node:assert/strict';
 import { buildCoursePlan } from '#course/plan/course-plan.ts';

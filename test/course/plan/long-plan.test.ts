@@ -1,3 +1,4 @@
+// @tag slow
 /** A senior has enough time for the depth of the built-in course before an Amazon loop. */
 import assert from 'node:assert/strict';
 import { hasArgument } from '#course/pack/arguments.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** The cards that the scenes and guides of the course name. */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';

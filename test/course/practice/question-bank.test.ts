@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { Question } from '#course/pack/model.ts';
 import { corePack } from '../pack/loaded.ts';

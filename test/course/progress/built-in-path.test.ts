@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { nodeFiles } from '#course/pack/files/node-files.ts';
 import { loadSearchEntries } from '#course/pack/search/entries.ts';

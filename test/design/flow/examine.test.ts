@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { FlowReport } from '#shared/contract/flow/report.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** A built-in race's headline names the rule that the run has broken. */
 import assert from 'node:assert/strict';
 import { questionsOf } from '#course/practice/topic-question.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import { examineTask } from '#design/flow/examine.ts';
 import { drawingFor } from '#design/flow/standalone.ts';
 import { examples } from '#harness/expected.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** The answers agree with what can be worked out on paper. test/transcripts/answers has their words. */
 import assert from 'node:assert/strict';
 import { setTimeout } from 'node:timers/promises';

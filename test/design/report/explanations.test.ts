@@ -1,3 +1,4 @@
+// @tag slow
 /** Explanations that are easy to get wrong, each with its right answer. */
 import assert from 'node:assert/strict';
 import { sentenceOf } from '#design/report/answers.ts';

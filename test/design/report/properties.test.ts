@@ -1,3 +1,4 @@
+// @tag slow
 /** What holds for the report about any design. A row's claims are checked in a run of its own, made from its replay. */
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { checkUp, buildOverview, tellCheckup } from '#design/report/overview.ts';
 import { assertBetween, design, READS } from '../run/designs.ts';

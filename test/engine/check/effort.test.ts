@@ -1,3 +1,4 @@
+// @tag second-half
 /**
  * The oracles accept any valid verdict, however long the search took. But a search that prunes less says "undecided"
  * more often. So effort.txt counts the verdicts on random inputs, at budgets from too small to ample. If fewer are

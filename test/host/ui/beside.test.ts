@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import type { Frame } from 'playwright-core';
 import type { Workbench } from '#harness/workbench.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** Files that the extension opens in its panels. */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';

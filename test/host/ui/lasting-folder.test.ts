@@ -1,3 +1,4 @@
+// @tag second-half
 /** The work of `npm start` moves out of the checkout's cache, and outlives restarts, in one browser profile. */
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** What a candidate has written outlives reloads, crashes and a change of folder, in both editions. */
 import assert from 'node:assert/strict';
 import { mkdtempSync } from 'node:fs';

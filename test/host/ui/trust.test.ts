@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { mkdtemp } from 'node:fs/promises';
 import type { Frame } from 'playwright-core';

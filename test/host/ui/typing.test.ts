@@ -1,3 +1,4 @@
+// @tag second-half
 /** Each kind of field loses no keystroke in a reload that follows at once, in both editions. */
 import assert from 'node:assert/strict';
 import { insist, openWithoutNode, openWorkbench } from '#harness/workbench.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** A lesson, simulations, an exercise and a mock share a window, which takes longer to start than most tests. */
 import assert from 'node:assert/strict';
 import { insist, LIST_PATIENCE_MS, openWorkbench, type Workbench } from '#harness/workbench.ts';

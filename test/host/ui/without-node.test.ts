@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inProject } from '#scripts/lib/project.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { EXAMPLE_FLOW } from '#hosts/assistant-tools/check-flow.ts';
 import { localPool } from '#harness/local-pool.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { EXAMPLE_DESIGN, EXAMPLE_SCENARIO } from '#hosts/assistant-tools/designs.ts';
 import { decodeRunLink } from '#simulation/workers/run-link.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { call } from './context.ts';
 

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { decodeRunLink } from '#simulation/workers/run-link.ts';
 import { call } from './context.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { UserError } from '#shared/util/user-error.ts';
 import { exampleOf } from '#hosts/assistant-tools/examples.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { truncateSync } from 'node:fs';
 import { checkHistory } from '#hosts/cli/check-history.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** The command itself, both from an installed package and from a checkout. */
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { WorkerPool } from '#simulation/workers/worker-pool.ts';
 import type { Scene } from '#engine/scene/scene.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** A realistic class: twenty submissions, some of which loop, crash or lie. */
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** What the docs promise to instructors, tried with a pack and submissions that once broke each promise. */
 import assert from 'node:assert/strict';
 import { cpSync, readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag slow
 import { examples } from '#harness/expected.ts';
 import { runDsim } from './support.ts';
 

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { python } from '#course/grader/languages/language.ts';

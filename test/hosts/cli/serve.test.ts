@@ -1,3 +1,4 @@
+// @tag second-half
 /** test/full/serve.test.ts has shards, Python and --check. */
 import assert from 'node:assert/strict';
 import { createServer } from 'node:net';

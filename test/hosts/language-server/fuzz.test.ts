@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { sampleSize } from '#harness/sample.ts';
 import { fuzzServices } from './fuzz.ts';

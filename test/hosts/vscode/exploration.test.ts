@@ -1,3 +1,4 @@
+// @tag slow
 /** The exploration in a simulation panel: measuring, keeping, opening a trial, and coming back. */
 import assert from 'node:assert/strict';
 import { inProject } from '#scripts/lib/project.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** Seeded candidates use the real Home for three weeks. They work, miss questions, skip days and go their own way. */
 import assert from 'node:assert/strict';
 import { designDrillsOf } from '#course/pack/design-drills/offered.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** Home, the lists and a finished page agree on what comes next, and on how a mock went. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

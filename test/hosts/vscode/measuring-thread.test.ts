@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { startMeasuring, type MeasuringProgress } from '#hosts/vscode/exploration/measuring-thread.ts';
 

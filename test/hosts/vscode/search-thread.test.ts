@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { SearchOrder, SearchProgress } from '#shared/contract/simulation/search.ts';
 import { PanelSearch, readSearch } from '#hosts/vscode/panels/simulation/search.ts';

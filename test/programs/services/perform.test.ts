@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { replayRun } from '#simulation/sessions/opening.ts';
 import { untilGone } from '../../shared/os/processes.ts';

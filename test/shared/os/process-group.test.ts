@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import childProcess, { spawn, type ChildProcess } from 'node:child_process';
 import { EventEmitter, getEventListeners } from 'node:events';

@@ -1,3 +1,4 @@
+// @tag slow
 /** Finds state that a process keeps outside of `state`, or changes where a checkpoint shares it. */
 import assert from 'node:assert/strict';
 import { chaosOf, drawRandomSchedule } from '#engine/sim/chaos.ts';

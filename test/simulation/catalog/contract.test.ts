@@ -1,3 +1,4 @@
+// @tag second-half
 /** The panel's expectations of every registered simulation, whatever happens to it. */
 import assert from 'node:assert/strict';
 import * as v from 'valibot';

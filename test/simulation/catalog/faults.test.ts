@@ -1,3 +1,4 @@
+// @tag slow
 /** What the simulations of protocols promise under random faults, and what they don't. */
 import assert from 'node:assert/strict';
 import { MILLISECOND, SECOND } from '#engine/sim/time.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** A search finds what goes wrong without each rule of a protocol, and the panel then names that rule. */
 import assert from 'node:assert/strict';
 import type { Values } from '#simulation/catalog/kit/definition.ts';

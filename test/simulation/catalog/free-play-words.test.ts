@@ -1,3 +1,4 @@
+// @tag slow
 /** What the sentence and the picture say at moments that no experiment prepares. */
 import assert from 'node:assert/strict';
 import { quote } from '#simulation/sessions/faults.ts';

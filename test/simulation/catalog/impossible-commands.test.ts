@@ -1,3 +1,4 @@
+// @tag slow
 /** How every simulation answers commands that can't be carried out, in a scenario and in the panel. */
 import assert from 'node:assert/strict';
 import { compile } from '#simulation/scenario/compile/compile.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** Checks that searches find the well-known failures of consensus and commit protocols. */
 import assert from 'node:assert/strict';
 import type { Values } from '#simulation/catalog/kit/definition.ts';

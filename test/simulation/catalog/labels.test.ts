@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { resolveValues } from '#simulation/catalog/parameters.ts';
 import { simulations } from '#simulation/catalog/registry.ts';

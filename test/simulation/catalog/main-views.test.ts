@@ -1,3 +1,4 @@
+// @tag slow
 /** What the main views claim about a run. The transcripts of the topics have them at every moment of every scene. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

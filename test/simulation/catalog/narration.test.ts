@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { namesOf } from '#engine/sim/names.ts';
 import { Run } from '#engine/sim/run.ts';

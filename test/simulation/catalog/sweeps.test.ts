@@ -1,3 +1,4 @@
+// @tag slow
 /**
  * Takes each simulation where no transcript goes: to the ends of each parameter's range, through misspelled commands,
  * and through random runs. Nothing may crash or put a missing value into a sentence. The files in refusals/ list which

@@ -1,3 +1,4 @@
+// @tag slow
 /** Measures Raft's elections in the settings of the papers, with a small sample of each. */
 import assert from 'node:assert/strict';
 import { holdElection } from '#simulation/measurement/model/elections/election.ts';

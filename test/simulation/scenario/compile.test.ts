@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { Scene } from '#engine/scene/scene.ts';
 import { SECOND } from '#engine/sim/time.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { cp, mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { EOL, tmpdir } from 'node:os';

@@ -1,3 +1,4 @@
+// @tag slow
 /** The course's scenes as a whole. test/transcripts/topics.test.ts checks each one while it plays it. */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { compileOrThrow } from '#simulation/scenario/compile/compile.ts';

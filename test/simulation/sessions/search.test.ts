@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { SearchOrder, SearchProgress } from '#shared/contract/simulation/search.ts';
 import { buildSearchReport } from '#simulation/sessions/search/report.ts';

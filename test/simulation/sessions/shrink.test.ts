@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { changesOf, loweredValues, subjectOf } from '#simulation/sessions/shrink.ts';
 import { raftSimulation } from '#simulation/catalog/consensus/raft/definition.ts';

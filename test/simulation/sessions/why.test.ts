@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { SimulationView } from '#shared/contract/simulation/simulation.ts';
 import { namesOf } from '#engine/sim/names.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /**
  * Makes all clicks of each solution at its opening, without a wait. An experiment may be won that way, but only by its
  * lesson, so the expected text has the sentence that proves each win.

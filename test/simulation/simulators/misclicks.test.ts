@@ -1,3 +1,4 @@
+// @tag second-half
 /** A learner who clicks too early, or in the wrong order, is never kept waiting for a click that can't be made. */
 import assert from 'node:assert/strict';
 import { breakpointIn } from '#simulation/simulators/experiments.ts';

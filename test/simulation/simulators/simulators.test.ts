@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { simulations } from '#simulation/catalog/registry.ts';
 import { Playground } from '#simulation/playground/playground.ts';

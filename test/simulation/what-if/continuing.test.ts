@@ -1,3 +1,4 @@
+// @tag second-half
 /** A what-if goes on from exactly the moment on screen, in every simulator of the course. */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag slow
 /** What a what-if and an account tell of a run. */
 import assert from 'node:assert/strict';
 import { runAndRecount } from '#simulation/scenario/account.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { deflateRawSync } from 'node:zlib';
 import { UserError } from '#shared/util/user-error.ts';

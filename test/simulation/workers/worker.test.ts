@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import threads from 'node:worker_threads';

@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { createSession } from '#harness/sessions.ts';
 import { isFocused } from '../keyboard.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** Every control of the panel that other tests don't use both by mouse and by keyboard. */
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';

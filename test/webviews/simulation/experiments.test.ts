@@ -1,3 +1,4 @@
+// @tag second-half
 /** Every experiment, done with the mouse on what its opening view draws. The test moves the time between the clicks. */
 import assert from 'node:assert/strict';
 import { Playground } from '#simulation/playground/playground.ts';

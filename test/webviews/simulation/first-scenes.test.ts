@@ -1,3 +1,4 @@
+// @tag second-half
 /** What a newcomer sees and hears in a scene. */
 import assert from 'node:assert/strict';
 import { frames } from '../panels.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 import { expectToFit } from './fit.ts';
 import { EXPERIMENTS, SCENES } from './stills.ts';
 

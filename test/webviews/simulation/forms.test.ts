@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { tabTo, useByKeyboard, isFocused } from '../keyboard.ts';
 import { sessionAt, simulationPanels } from './panel.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 /**
  * Parts of the panel are drawn again only if what they depend on has changed. If one overlooks a dependency, it shows
  * the past. So after each change, the panel has to look like one that has just been opened.

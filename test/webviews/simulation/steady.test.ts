@@ -1,3 +1,4 @@
+// @tag second-half
 import { sceneView } from '#simulation/scenario/moments.ts';
 import { buildSavedSession } from '#simulation/scenario/session.ts';
 import { carryOut } from '#simulation/scenario/trial.ts';

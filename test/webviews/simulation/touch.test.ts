@@ -1,3 +1,4 @@
+// @tag second-half
 /** Tests that learners can operate the simulators through their pictures. */
 import assert from 'node:assert/strict';
 import { Playground } from '#simulation/playground/playground.ts';

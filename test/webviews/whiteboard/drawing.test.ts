@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { parseBoard } from '#design/drawing/board/board.ts';
 import { readDesign } from '#design/drawing/reading/read-design.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** Goes through every control that the built-in drills offer, and through the settings that they don't offer. */
 import assert from 'node:assert/strict';
 import { redraw, restate } from '#course/drills/own-fix/edits.ts';

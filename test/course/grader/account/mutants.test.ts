@@ -1,3 +1,4 @@
+// @tag second-half
 /** The accounts of the main exercises' mutants have to agree with their runs, their pictures and their code. */
 import assert from 'node:assert/strict';
 import { evidenceOf } from '#course/grader/account/account.ts';

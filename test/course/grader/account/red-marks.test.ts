@@ -1,3 +1,4 @@
+// @tag slow
 /**
  * A mutant's patch says where its bug is, so it shows whether a red mark accuses a correct function. The report is in
  * .vscode-test/red-marks.txt.

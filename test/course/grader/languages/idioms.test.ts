@@ -1,3 +1,4 @@
+// @tag slow
 /** Nothing that a learner reads in another language may be TypeScript: instructions, hints, starters, failures. */
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync } from 'node:fs';

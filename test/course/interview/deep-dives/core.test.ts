@@ -1,3 +1,4 @@
+// @tag slow
 /** Plays the built-in course's deep dives, as each scenario fills them in. */
 import assert from 'node:assert/strict';
 import { findGiveaways } from '#authoring/check/deep-dives.ts';

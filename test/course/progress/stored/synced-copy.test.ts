@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { ProgressStore, SYNCED_KEYS } from '#course/progress/stored/progress-store.ts';
 import { recordAnswer, setItemDone, NO_PROGRESS, recordGrade, recordStart } from '#course/progress/progress.ts';

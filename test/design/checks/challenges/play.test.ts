@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { tellGivens } from '#shared/contract/design/challenge.ts';
 import { Binding } from '#design/checks/challenges/binding/binding.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 /**
  * Makes every single change to the design that breaks in each load and incident, and lists those that then hold. A new
  * line is a new way to pass, so accept it only if an interviewer would accept that change as a fix. The runs

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { counts } from '#shared/contract/design/judgment.ts';
 import { assess } from '#design/checks/assess.ts';

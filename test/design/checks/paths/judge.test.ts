@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';
 import { designIn } from '#design/drawing/reading/read-design.ts';

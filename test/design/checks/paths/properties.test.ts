@@ -1,3 +1,4 @@
+// @tag slow
 /** What holds for the verdict on any drawing, so that no test has to know the verdict itself. */
 import assert from 'node:assert/strict';
 import * as fc from 'fast-check';

@@ -1,3 +1,4 @@
+// @tag slow
 /** Our own drawings with their expected readings. After a change to the reader, the diff of these files shows what it does. */
 import { examples } from '#harness/expected.ts';
 import { described, kindsDescribed, routesDescribed, settingsDescribed } from './described.ts';

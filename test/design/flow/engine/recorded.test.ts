@@ -1,3 +1,4 @@
+// @tag slow
 /** A sample of what real servers did, recorded by `test/full/flows.test.ts` with `DSM_RECORD=1`. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** The reduced search has to reach whatever the full one does, on generated flows. */
 import assert from 'node:assert/strict';
 import { Evaluator } from '#design/flow/engine/evaluate.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 /** Mutates the right answers of all built-in races, to find the harm that their invariants let pass. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { parse } from 'yaml';

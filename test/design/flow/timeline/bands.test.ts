@@ -1,3 +1,4 @@
+// @tag slow
 /** Each band agrees with the states through which the search has reached its counterexample. */
 import assert from 'node:assert/strict';
 import { stateAfter } from '#shared/contract/flow/timeline.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { checkModel } from '#engine/check/consistency/check-model.ts';
 import { GENEROUS } from '#engine/check/consistency/meter.ts';

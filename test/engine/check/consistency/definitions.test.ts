@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import type { RegisterHistory, RegisterValue } from '#engine/check/consistency/register-history.ts';
 import { Random } from '#engine/sim/random.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { replayChanged } from '#engine/check/counterfactual/replay-changed.ts';
 import { collectPastActions, type PastActions } from '#engine/check/counterfactual/actions.ts';

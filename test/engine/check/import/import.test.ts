@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { HistoryFormatError } from '#engine/check/import/errors.ts';
 import { gather, sortByTime, pair, type HistoryEvent } from '#engine/check/import/events.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { validateHistory } from '#engine/check/history.ts';
 import { checkLinearizability, LinearizabilityCheck } from '#engine/check/linearizability/check.ts';

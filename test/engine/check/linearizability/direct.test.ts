@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { orderEvents, type History } from '#engine/check/history.ts';
 import { Allowance } from '#engine/check/linearizability/allowance.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import * as models from '#engine/check/linearizability/models.ts';
 import { many, permutations, product } from '../kit.ts';

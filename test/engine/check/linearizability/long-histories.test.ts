@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { keyValue, listAppend, queue, readableSet } from '#engine/check/linearizability/models.ts';
 import { Random } from '#engine/sim/random.ts';

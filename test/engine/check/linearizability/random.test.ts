@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { checkLinearizability, LinearizabilityCheck } from '#engine/check/linearizability/check.ts';
 import { findFirstViolation } from '#engine/check/linearizability/first-violation.ts';

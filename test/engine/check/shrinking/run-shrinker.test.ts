@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { ShrinkSubject } from '#engine/check/shrinking/failing-run.ts';
 import { RunShrinker, type FailingInput } from '#engine/check/shrinking/run-shrinker.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { minimize } from '#engine/check/search/minimize.ts';
 import { buildReplaySchedule } from '#engine/check/search/replay.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { AnomalyName } from '#engine/check/transactions/anomalies.ts';
 import { checkTransactions } from '#engine/check/transactions/check.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import type { TransactionHistory } from '#engine/check/transactions/history.ts';
 import { allListHistories, allRegisterHistories, compareWithOracles } from './comparison.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { checkTransactions } from '#engine/check/transactions/check.ts';
 import type { Transaction } from '#engine/check/transactions/history.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** The coach examines an argument beside its page, with recorded replies. */
 import assert from 'node:assert/strict';
 import { linesOf } from '#harness/expected.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 /** The coach runs the course's simulators, with recorded replies. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
 import { decompressProgress, MAX_SYNCED_CHARACTERS } from '#course/progress/stored/compact-progress.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { cpSync, renameSync, rmSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';

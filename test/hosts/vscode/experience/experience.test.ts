@@ -1,3 +1,4 @@
+// @tag second-half
 /** The story bank, rounds and a system that you built, in the whole extension with the built-in course. */
 import assert from 'node:assert/strict';
 import { inProject } from '#scripts/lib/project.ts';

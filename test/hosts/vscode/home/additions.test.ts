@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { isRound } from '#course/plan/task.ts';
 import { addToPlan } from '#hosts/vscode/home/additions.ts';

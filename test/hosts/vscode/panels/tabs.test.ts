@@ -1,3 +1,4 @@
+// @tag slow
 /** Which tabs stay, close and come back, in the whole extension. */
 import assert from 'node:assert/strict';
 import { openWindow, ROUND } from '../storage/whole-window.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { Uri } from 'vscode';
 import { inProject } from '#scripts/lib/project.ts';

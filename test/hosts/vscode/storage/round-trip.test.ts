@@ -1,3 +1,4 @@
+// @tag slow
 /** Export, reset and import, for learners who have used every feature in a random order. */
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';

@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import type { PatternName } from '#course/pack/exercises/patterns.ts';
 import { FOLLOW_TIP, folderOf, Lab } from './kit.ts';

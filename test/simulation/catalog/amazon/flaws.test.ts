@@ -1,3 +1,4 @@
+// @tag slow
 /** Each flaw of Amazon's services has a scene whose stale read the panel traces to that rule. */
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';

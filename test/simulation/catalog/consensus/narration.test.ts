@@ -1,3 +1,4 @@
+// @tag slow
 /** Short runs off the prepared path, each of which was once told wrongly. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import type { PredictionView } from '#shared/contract/simulation/simulation.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { Action } from '#shared/contract/simulation/simulation.ts';
 import type { ThreePhaseMessage } from '#simulation/catalog/consensus/three-phase-commit/model/messages.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { FieldWord } from '#engine/scene/vocabulary.ts';
 import { Run } from '#engine/sim/run.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import { FAULTED_RUNS } from './faulted-runs.ts';
 import { assertGoesOnFromCopies } from './runs.ts';
 

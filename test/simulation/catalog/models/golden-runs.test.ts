@@ -1,3 +1,4 @@
+// @tag slow
 /**
  * Later versions repeat the runs that users have stored, so no protocol may change its traces unnoticed. Transcripts
  * show the tidy paths of scenes; these digests cover every message, note and timer of runs with random faults.

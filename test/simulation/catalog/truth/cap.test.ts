@@ -1,3 +1,4 @@
+// @tag slow
 import { AUDITORS } from './auditors/cap.ts';
 import { itIsTrueInFreePlay } from './declare.ts';
 

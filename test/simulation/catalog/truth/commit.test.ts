@@ -1,3 +1,4 @@
+// @tag slow
 import { AUDITORS as GROUPS } from './auditors/commit-over-groups.ts';
 import { AUDITORS as COORDINATED } from './auditors/coordinated-commit.ts';
 import { AUDITORS as PAXOS_COMMIT } from './auditors/paxos-commit.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import { AUDITORS } from './auditors/kinesis.ts';
 import { itIsTrueInFreePlay } from './declare.ts';
 import { itIsTrueInScenes } from './flawed-scenes.ts';

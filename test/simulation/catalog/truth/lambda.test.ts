@@ -1,3 +1,4 @@
+// @tag slow
 import { AUDITORS } from './auditors/lambda.ts';
 import { itIsTrueInFreePlay } from './declare.ts';
 

@@ -1,3 +1,4 @@
+// @tag slow
 import { AUDITORS as BREAKER } from './auditors/circuit-breaker.ts';
 import { AUDITORS as EVENT_SOURCING } from './auditors/event-sourcing.ts';
 import { AUDITORS as SAGA } from './auditors/saga.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { auditRun } from './audit.ts';
 import { AUDITORS } from './auditors/s3.ts';

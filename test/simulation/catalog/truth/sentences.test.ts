@@ -1,3 +1,4 @@
+// @tag slow
 /** The sentence under a simulator's picture is always there, and is about that picture. */
 import assert from 'node:assert/strict';
 import { openPlayer } from '#harness/player.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { quantile } from '#shared/util/numbers.ts';
 import { electionTimes, holdElection, type ElectionSetting } from '#simulation/measurement/model/elections/election.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { parseLoad } from '#simulation/measurement/model/retry-storm/client.ts';
 import {

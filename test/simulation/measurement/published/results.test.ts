@@ -1,3 +1,4 @@
+// @tag slow
 /** Checks that the stored results are those of the present models. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

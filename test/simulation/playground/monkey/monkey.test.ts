@@ -1,3 +1,4 @@
+// @tag second-half
 /** Whatever a learner clicks, nothing is refused or garbled, and undo, a setting and a reload keep the state. */
 import assert from 'node:assert/strict';
 import { globSync } from 'node:fs';

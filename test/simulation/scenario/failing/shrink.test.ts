@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { Schedule } from '#engine/sim/schedule.ts';
 import type { Scene } from '#engine/scene/scene.ts';

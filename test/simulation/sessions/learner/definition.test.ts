@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import type { RunRecord } from '#engine/sim/recorded-process.ts';
 import type { Schedule } from '#engine/sim/schedule.ts';

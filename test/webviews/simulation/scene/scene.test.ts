@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { isFocused, useByKeyboard } from '../../keyboard.ts';
 import { modelOf } from '../../simulation-model.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
 import { useByKeyboard } from '../../keyboard.ts';

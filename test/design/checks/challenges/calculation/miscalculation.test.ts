@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { topicsOf } from '#course/practice/syllabus.ts';
 import { questionsOf } from '#course/practice/topic-question.ts';

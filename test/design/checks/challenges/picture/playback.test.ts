@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { AS_DRAWN } from '#shared/contract/design/challenge.ts';
 import { playChallenge } from '#design/checks/challenges/play.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { listFinishedRounds } from '#hosts/vscode/storage/lists.ts';
 import { samplePack } from '../../../../course/pack/deep-dives/sample.ts';

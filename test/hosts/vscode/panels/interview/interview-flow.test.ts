@@ -1,3 +1,4 @@
+// @tag slow
 /** The flow of a mock interview, from the question to the review. */
 import assert from 'node:assert/strict';
 import { findFlowBlocks } from '#design/drawing/reading/flow-blocks.ts';

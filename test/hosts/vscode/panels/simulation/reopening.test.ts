@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { ProgressService } from '#hosts/vscode/course/progress-service.ts';
 import { simulationPanel } from '#hosts/vscode/panels/simulation/kind.ts';

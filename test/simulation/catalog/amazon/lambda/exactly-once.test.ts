@@ -1,3 +1,4 @@
+// @tag slow
 /** What an application that expects exactly one run for each asynchronous event is told. */
 import assert from 'node:assert/strict';
 import { play } from '../../inside.ts';

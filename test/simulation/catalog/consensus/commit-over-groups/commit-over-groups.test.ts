@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { type Action } from '#shared/contract/simulation/simulation.ts';
 import type { GroupMessage } from '#simulation/catalog/consensus/commit-over-groups/model/messages.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { Random } from '#engine/sim/random.ts';
 import { createSession } from '#harness/sessions.ts';

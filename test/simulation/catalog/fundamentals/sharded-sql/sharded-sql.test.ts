@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { compileOrThrow } from '#simulation/scenario/compile/compile.ts';
 import { seeds } from '#harness/seeds.ts';

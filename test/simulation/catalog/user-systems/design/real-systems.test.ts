@@ -1,3 +1,4 @@
+// @tag slow
 /** Drawings as candidates make them, with the limits that interviews are about. */
 import assert from 'node:assert/strict';
 import { planOf } from '#design/run/plan.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { stepToNetworkView } from '#harness/network.ts';
 import { createSession } from '#harness/sessions.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { checkLinearizability } from '#engine/check/linearizability/check.ts';
 import { APPLICATIONS, FIRST_ROUTE, STORAGE_NODES } from '#simulation/catalog/amazon/dynamodb-inside/model/layout.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import { seeds } from '#harness/seeds.ts';
 import { assertSafe } from '../../../models/hunts.ts';
 import { hunt } from './campaign.ts';

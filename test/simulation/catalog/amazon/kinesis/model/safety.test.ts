@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { chaosOf, drawRandomSchedule } from '#engine/sim/chaos.ts';
 import { Random } from '#engine/sim/random.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { LambdaClient, readCommand } from '#simulation/catalog/amazon/lambda/model/client.ts';
 import { EventQueue } from '#simulation/catalog/amazon/lambda/model/event-queue.ts';

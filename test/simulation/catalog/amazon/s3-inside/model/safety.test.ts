@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { checkLinearizability } from '#engine/check/linearizability/check.ts';
 import { keyValueStore } from '#simulation/catalog/consensus/key-value/model/history.ts';

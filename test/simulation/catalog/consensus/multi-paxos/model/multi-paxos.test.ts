@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { MULTI_PAXOS_INVARIANTS } from '#simulation/catalog/consensus/multi-paxos/model/invariants.ts';
 import type { MultiPaxosMessage, MultiPaxosNote } from '#simulation/catalog/consensus/multi-paxos/model/messages.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import type { Bounds } from '#engine/check/search/model.ts';
 import {

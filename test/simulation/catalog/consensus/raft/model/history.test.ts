@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { checkLinearizability } from '#engine/check/linearizability/check.ts';
 import type { Violation } from '#engine/check/monitor.ts';

@@ -1,3 +1,4 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import { minimize } from '#engine/check/search/minimize.ts';
 import { Walk } from '#engine/check/search/walk.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import { sampleSize } from '#harness/sample.ts';
 import { assertSafe } from '../../../models/hunts.ts';
 import { hunt } from './campaign.ts';

@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { BreadthFirst } from '#engine/check/search/breadth-first.ts';
 import type { WorldView } from '#engine/check/search/model.ts';

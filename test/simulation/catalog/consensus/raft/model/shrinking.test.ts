@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { RunShrinker } from '#engine/check/shrinking/run-shrinker.ts';
 import { renameRaftCommand, withoutRaftNode } from '#simulation/catalog/consensus/raft/model/shrinking.ts';

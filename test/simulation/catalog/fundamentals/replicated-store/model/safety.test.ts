@@ -1,3 +1,4 @@
+// @tag slow
 import assert from 'node:assert/strict';
 import { findFirstViolation } from '#engine/check/linearizability/first-violation.ts';
 import { anomaliesIn } from '#simulation/catalog/fundamentals/replicated-store/model/judge.ts';
