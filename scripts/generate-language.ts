@@ -1,8 +1,8 @@
 /**
  * Generates from the grammar of the scenario language: the parser's data, the types of the syntax tree, the grammar for
  * syntax highlighting, and the reference of the language. Also updates the course's counts in README.md and
- * MARKETPLACE.md, the manual's lists of defaults and commands, and the descriptions of the tools for assistants in
- * package.json, and hands the course's figures about AWS to the engine. The results are committed.
+ * MARKETPLACE.md, the manual's lists of contents, defaults and commands, and the descriptions of the tools for assistants
+ * in package.json, and hands the course's figures about AWS to the engine. The results are committed.
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import { AWS_FACTS, awsFactsModule } from './lib/aws-facts.ts';
@@ -27,8 +27,12 @@ if (process.exitCode === 0) {
   await writeFile(inProject(PACK_MEMBERS_PAGE), packMembersPage());
   const { withTools } = await import('./lib/tool-contributions.ts');
   await writeFile(inProject('package.json'), withTools(await readFile(inProject('package.json'), 'utf8')));
+  const { loadCorePack } = await import('./lib/core-pack.ts');
+  const pack = await loadCorePack();
+  const { CONTENTS_PAGE, contentsPage } = await import('./lib/contents-page.ts');
+  await writeFile(inProject(CONTENTS_PAGE), contentsPage(pack));
   const { countCourse, PAGES_WITH_COUNTS, withCounts } = await import('./lib/course-counts.ts');
-  const counts = await countCourse();
+  const counts = countCourse(pack);
   for (const page of PAGES_WITH_COUNTS)
     await writeFile(inProject(page), withCounts(await readFile(inProject(page), 'utf8'), counts));
   await writeFile(

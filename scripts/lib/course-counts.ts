@@ -1,26 +1,30 @@
 /** Counts the content of the course for the pages that state its size. */
 import { readFileSync } from 'node:fs';
+import { hasArgument } from '#course/pack/arguments.ts';
 import { isInterviewQuestion } from '#course/pack/interview-questions.ts';
-import { loadPack } from '#course/pack/loading/load-pack.ts';
-import { nodeFiles } from '#course/pack/files/node-files.ts';
+import type { Pack } from '#course/pack/model.ts';
 import { designScenarios } from '#course/practice/interview.ts';
-import { checkOwn } from '#simulation/catalog/check-own.ts';
 import { simulations } from '#simulation/catalog/registry.ts';
 import { countEmergent } from '#simulation/measurement/published/basis.ts';
 import type { PublishedResults } from '#simulation/measurement/published/results.ts';
 import { inProject } from './project.ts';
 
-export const PAGES_WITH_COUNTS = ['README.md', 'MARKETPLACE.md', 'docs/reference/accuracy.md'];
+export const PAGES_WITH_COUNTS = [
+  'README.md',
+  'MARKETPLACE.md',
+  'docs/learning/languages.md',
+  'docs/reference/accuracy.md',
+];
 
 /** The course's counts, keyed by the words that follow each number on a page. */
 export type Counts = Readonly<Record<string, number>>;
 
-export async function countCourse(): Promise<Counts> {
-  const result = await loadPack(nodeFiles(inProject('exercises/core')), { kind: 'built-in' }, { checkOwn });
-  if (result.kind !== 'loaded') throw new Error('The built-in pack does not load.');
-  const { modules } = result.pack;
+export function countCourse({ modules, simulators = [] }: Pack): Counts {
   const topics = modules.flatMap((module) => module.topics);
   const questions = topics.flatMap((topic) => topic.questions);
+  const exercises = topics.flatMap((topic) => topic.exercises);
+  const countIn = (language: string): number =>
+    exercises.filter(({ languages }) => languages.includes(language)).length;
   const spoken = questions.filter(isInterviewQuestion).length;
   const scenarios = designScenarios(topics).length;
   const results = readFileSync(inProject('src/simulation/measurement/published/results.json'), 'utf8');
@@ -30,7 +34,11 @@ export async function countCourse(): Promise<Counts> {
     scenes: topics.flatMap(({ examples }) => examples).length,
     'design questions': scenarios,
     simulations: simulations.size,
-    'graded exercises': topics.flatMap(({ exercises }) => exercises).length,
+    simulators: simulators.filter(({ partOf }) => partOf === undefined).length,
+    'graded exercises': exercises.length,
+    'of them in Java': countIn('java'),
+    'of them in Go': countIn('go'),
+    arguments: questions.filter(hasArgument).length,
     'interview questions': spoken,
     'quiz items': questions.length - spoken - scenarios,
     'of them have results': emergent.simulations,

@@ -4,7 +4,9 @@ import assert from 'node:assert/strict';
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { detailsPage } from '#scripts/build/details-page.ts';
+import { CONTENTS_PAGE, contentsPage } from '#scripts/lib/contents-page.ts';
 import { countCourse, PAGES_WITH_COUNTS, withCounts } from '#scripts/lib/course-counts.ts';
+import { corePack } from '../course/pack/loaded.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
@@ -33,8 +35,11 @@ describe('the pages', () => {
     assert.deepEqual({ missing, unused: stored.filter((file) => !shown.includes(file)) }, { missing: [], unused: [] });
   });
 
+  it('list the contents of the course (else: npm run generate)', async () =>
+    assert.equal(read(CONTENTS_PAGE), contentsPage(await corePack())));
+
   it('have the right counts for the course (else: npm run generate)', async () => {
-    const counts = await countCourse();
+    const counts = countCourse(await corePack());
     for (const page of PAGES_WITH_COUNTS) assert.equal(read(page), withCounts(read(page), counts));
     assert.equal(withCounts('1 topics, 0 simulations', { topics: 35, simulations: 2 }), '35 topics, 2 simulations');
   });

@@ -1,7 +1,7 @@
 /**
  * Every kind of data that the extension stores. Export, import, reset and the backup go through this list, so a new kind
  * only needs an entry here. The progress record is the one exception, because it also syncs (`ProgressStore`).
- * docs/learning/workspaces.md has the table for users.
+ * docs/reference/stored-data.md has the table for users.
  */
 import * as v from 'valibot';
 import { TodaysList } from '#course/plan/todays-list.ts';
