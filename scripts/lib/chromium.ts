@@ -4,6 +4,10 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { chromium, type Browser } from 'playwright-core';
 import { canInstallPackages, installPackages } from './debian.ts';
+import { stretched } from './machine-load.ts';
+
+/** How long a page may take to show what a test waits for, on an idle machine. */
+export const PATIENCE_MS = 60_000;
 
 /** Where Chrome, Edge and Chromium are installed, for all users or for one. */
 export function browserPaths(platform: NodeJS.Platform, env: NodeJS.ProcessEnv): readonly string[] {
@@ -101,6 +105,7 @@ export async function launchChromium({ sharesRenderer = false } = {}): Promise<B
       ...(jsFlags ? [`--js-flags=${jsFlags}`] : []),
     ],
   });
+  browser.on('context', (context) => context.setDefaultTimeout(stretched(PATIENCE_MS)));
   recorder.publish(browser);
   return browser;
 }

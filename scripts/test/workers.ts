@@ -47,7 +47,7 @@ export class Workers {
 function requestReport(worker: ChildProcess, fileRun: FileRun): Promise<Report | undefined> {
   return new Promise((resolve) => {
     const onExit = (_: unknown, signal: string | null): void => {
-      if (signal === 'SIGKILL' && fileRun.cpuSeconds !== undefined)
+      if (signal === 'SIGKILL')
         console.error(`A test in ${fileRun.files.join()} took far longer than usual. Look for an endless loop.`);
       resolve(undefined);
     };

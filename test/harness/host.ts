@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { format } from 'node:util';
 import type { Browser, BrowserContext } from 'playwright-core';
+import { LoadedClock } from '#scripts/lib/machine-load.ts';
 import { inProject, root } from '#scripts/lib/project.ts';
 import { startServer, workbenchUrl, type VSCodeServer } from '#scripts/vscode-server/server.ts';
 import { usualSettings, type Scenario } from '../host/scenarios.ts';
@@ -102,18 +103,17 @@ async function openAndWait(context: BrowserContext, server: VSCodeServer, url: s
   });
   const ended = Promise.withResolvers<void>();
   await page.exposeFunction('codeAutomationExit', () => ended.resolve());
-  const limit = setTimeout(
-    () =>
-      ended.reject(new Error(`The tests did not end within ${scenarioMilliseconds / 1000} s.\n${chatter.join('\n')}`)),
-    scenarioMilliseconds,
-  );
+  const clock = new LoadedClock((milliseconds) => {
+    if (milliseconds > scenarioMilliseconds)
+      ended.reject(new Error(`The tests did not end within ${scenarioMilliseconds / 1000} s.\n${chatter.join('\n')}`));
+  });
   page.once('crash', () => ended.reject(new Error('The page of the workbench crashed.')));
   void server.ended.then(() => ended.reject(new Error('The VS Code server ended before the tests did.')));
   try {
     // Awaited together, because after a failed load, the server's end would otherwise be an unhandled rejection.
     await Promise.all([page.goto(url), ended.promise]);
   } finally {
-    clearTimeout(limit);
+    clock.stop();
   }
   return chatter;
 }

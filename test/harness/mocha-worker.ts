@@ -1,6 +1,7 @@
 /** A process that runs one test file after another, as scripts/test/workers.ts sends them. */
 import { flushCompileCache } from 'node:module';
 import Mocha from 'mocha';
+import { allow } from '#scripts/lib/watchdog.ts';
 import { registerSimulations } from '#simulation/catalog/own-simulations.ts';
 import { maySkip, type Report } from './counts.ts';
 import { runMocha } from './mocha.ts';
@@ -12,8 +13,8 @@ export interface FileRun {
   readonly timeout: number;
   readonly grep?: string | undefined;
   /**
-   * The processor time for which a test may block the event loop before this process is ended. Mocha's timeout can't
-   * interrupt an endless loop, which is what a bug in a simulation often turns into.
+   * The processor time for which a test may block the event loop before this process is ended; by default, its time
+   * limit. A timer can't interrupt an endless loop, which is what a bug in a simulation often turns into.
    */
   readonly cpuSeconds?: number;
   /** Whether the tests that pass are listed, too. */
@@ -39,16 +40,20 @@ async function runFiles({ files, timeout, grep, cpuSeconds, isVerbose }: FileRun
     ...(grep === undefined ? {} : { grep }),
   });
   for (const file of files) mocha.addFile(file);
-  const watchdog = cpuSeconds === undefined ? undefined : await import('#scripts/lib/watchdog.ts');
-  const restartWatchdog = (): void => watchdog?.allow(cpuSeconds!);
+  let limit = timeout || Infinity;
+  const restartWatchdog = (): void => allow(cpuSeconds ?? limit / 1000);
   restartWatchdog();
-  if (watchdog) mocha.suite.beforeEach(restartWatchdog);
-  // While timers fire, Mocha's timeout works too, so a test that is only slow never counts as an endless loop.
-  const heartbeat = watchdog && setInterval(restartWatchdog, HEARTBEAT_MS).unref();
+  // While timers fire, the time limit works too, so a test that is only slow never counts as an endless loop.
+  const heartbeat = setInterval(restartWatchdog, HEARTBEAT_MS).unref();
   await mocha.loadFilesAsync();
-  const report = await runMocha(mocha);
+  const report = await runMocha(mocha, {
+    onLimit(milliseconds) {
+      limit = milliseconds;
+      restartWatchdog();
+    },
+  });
   clearInterval(heartbeat);
-  watchdog?.allow(Infinity);
+  allow(Infinity);
   mocha.dispose();
   // Node would write its cache only on exit, so in a fresh clone every worker would strip the same types again.
   flushCompileCache();

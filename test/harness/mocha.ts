@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type Mocha from 'mocha';
 import { collectChangedTexts, type ChangedText } from './changed-texts.ts';
 import type { Report } from './counts.ts';
+import { enforceTimeLimits, type LimitOptions } from './time-limits.ts';
 
 /** The time limit of a test in any suite, unless the test or its suite sets another. */
 export const TIMEOUT_MS = 120_000;
@@ -11,7 +12,7 @@ export const TIMEOUT_MS = 120_000;
 const LINES_OF_MESSAGE = 6;
 
 /** Runs everything that was added to `mocha`. */
-export async function runMocha(mocha: Mocha): Promise<Report> {
+export async function runMocha(mocha: Mocha, limits: LimitOptions = {}): Promise<Report> {
   const passes: string[] = [];
   const failures: string[] = [];
   const changed: (ChangedText & { readonly test: string })[] = [];
@@ -20,6 +21,7 @@ export async function runMocha(mocha: Mocha): Promise<Report> {
   const run = (): Promise<Mocha.Stats | undefined> =>
     new Promise((resolve) => {
       runner = mocha.run(() => resolve(runner.stats));
+      enforceTimeLimits(runner, limits);
       runner.on('pass', (test) => {
         if (changed.at(-1)?.test !== test.fullTitle()) passes.push(test.fullTitle());
       });

@@ -1,7 +1,8 @@
 /** A VS Code window to control from outside, with mouse and keyboard. */
 import { errors, type BrowserContextOptions, type Frame, type Page } from 'playwright-core';
 import { layOutForWeb } from '#scripts/build/web-package.ts';
-import { launchChromium } from '#scripts/lib/chromium.ts';
+import { launchChromium, PATIENCE_MS } from '#scripts/lib/chromium.ts';
+import { stretched } from '#scripts/lib/machine-load.ts';
 import { inProject, root } from '#scripts/lib/project.ts';
 import { installExtension } from '#scripts/vscode-server/extension.ts';
 import { newestServer } from '#scripts/vscode-server/install.ts';
@@ -52,8 +53,6 @@ export interface Workbench extends Window {
   /** Ends the server, starts another at the same address, and loads the window anew. It needs `asStarted`. */
   restart(): Promise<void>;
 }
-
-const patience = 60_000;
 
 /**
  * Starts a server with the extension under development, and opens its workbench. By default, it has an empty, trusted
@@ -125,7 +124,6 @@ export async function openWindow(
       deviceScaleFactor: options.scale ?? 1,
     });
     const page = await context.newPage();
-    page.setDefaultTimeout(patience);
     await page.goto(url);
     await ready(page);
     return {
@@ -156,8 +154,8 @@ export async function openWindow(
   }
 }
 
-/** How long a list may take to open and settle. */
-export const LIST_PATIENCE_MS = 5_000;
+/** Playwright's option for one attempt of `insist`: as long as a list may take to open and settle. */
+export const soon = (): { timeout: number } => ({ timeout: stretched(5_000) });
 
 /** Waits for the icon in the activity bar, which appears once VS Code has read the manifests of the extensions. */
 async function ready(page: Page): Promise<void> {
@@ -167,17 +165,17 @@ async function ready(page: Page): Promise<void> {
 /**
  * Repeats `attempt` until nothing interferes. For example, a panel that appears takes the focus, and VS Code then
  * closes the list in which the test was choosing.
- * @throws if that takes longer than a minute
+ * @throws if that takes longer than a minute on an idle machine
  */
 export async function insist(what: string, attempt: () => Promise<void>): Promise<void> {
-  for (const deadline = Date.now() + patience; ;) {
+  for (const start = Date.now(); ;) {
     try {
       await attempt();
       return;
     } catch (error) {
       if (!(error instanceof errors.TimeoutError)) throw error;
-      if (Date.now() > deadline)
-        throw new Error(`${what} did not succeed within ${patience / 1000} s.`, { cause: error });
+      if (Date.now() - start > stretched(PATIENCE_MS))
+        throw new Error(`${what} did not succeed within ${PATIENCE_MS / 1000} s.`, { cause: error });
     }
   }
 }
@@ -187,13 +185,10 @@ async function runCommand(page: Page, title: string): Promise<void> {
     // An open palette keeps its list, which lacks our commands if it was opened right after a reload.
     if (await page.locator('.quick-input-widget').isVisible()) await page.keyboard.press('Escape');
     await page.keyboard.press('F1');
-    await page.locator('.quick-input-widget input[type="text"]').fill(`>${title}`, { timeout: LIST_PATIENCE_MS });
+    await page.locator('.quick-input-widget input[type="text"]').fill(`>${title}`, soon());
     // The command is found by its label, because the list of an earlier attempt may be open, and may repeat what is
     // typed in a description.
-    await page
-      .locator('.quick-input-list .monaco-list-row .label-name', { hasText: title })
-      .first()
-      .click({ timeout: LIST_PATIENCE_MS });
+    await page.locator('.quick-input-list .monaco-list-row .label-name', { hasText: title }).first().click(soon());
   });
 }
 
@@ -203,15 +198,14 @@ async function runCommand(page: Page, title: string): Promise<void> {
  */
 async function findWebview(page: Page, title: string | RegExp): Promise<Frame> {
   const fits = (found: string): boolean => (typeof title === 'string' ? found === title : title.test(found));
-  const deadline = Date.now() + patience;
-  for (;;) {
+  for (const start = Date.now(); ;) {
     for (const frame of page.frames()) {
       // A frame that disappears during the query isn't the right one.
       if (frame.url().includes('/webview/browser/pre/fake.html') && fits(await frame.title().catch(() => '')))
         return frame;
     }
-    if (Date.now() > deadline)
-      throw new Error(`No webview titled "${String(title)}" was open within ${patience / 1000} s.`);
+    if (Date.now() - start > stretched(PATIENCE_MS))
+      throw new Error(`No webview titled "${String(title)}" was open within ${PATIENCE_MS / 1000} s.`);
     await page.waitForTimeout(100);
   }
 }

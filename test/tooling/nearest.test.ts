@@ -164,7 +164,7 @@ describe('the watchdog for endless loops', () => {
   afterEach(() => rmSync(folder, { recursive: true }));
 
   /** Runs tests that may block for 2 s of processor time. Their `work` blocks for half a second. */
-  function run(tests) {
+  function run(tests, limits = { timeout: 0, cpuSeconds: 2 }) {
     const file = path.join(folder, 'watched.test.mjs');
     writeFileSync(
       file,
@@ -174,7 +174,7 @@ describe('the watchdog for endless loops', () => {
       const work = () => { const start = used(); while (used() - start < 5e5); };
       ${tests}`,
     );
-    return new Workers({}).run({ files: [file], timeout: 0, cpuSeconds: 2, isVerbose: false });
+    return new Workers({}).run({ files: [file], ...limits, isVerbose: false });
   }
 
   it('ends a test that has used up its processor time, whereas the tests before it may add up to more', async () => {
@@ -188,6 +188,15 @@ describe('the watchdog for endless loops', () => {
     } finally {
       said.mock.restore();
     }
+  });
+
+  it('ends an endless loop at the time limit, if there is no other', async () => {
+    const said = mock.method(console, 'error', () => {});
+    const report = await run(`it('loops', () => { for (;;); }).timeout(500);`, { timeout: 60_000 }).finally(() =>
+      said.mock.restore(),
+    );
+    assert.equal(report, undefined);
+    assert.match(said.mock.calls[0].arguments[0], /Look for an endless loop/);
   });
 
   it('spares a slow test that returns to the event loop', async () => {

@@ -38,9 +38,7 @@ async function validate(pack) {
   return { failed, out: lines.join('\n') };
 }
 
-describe('validating the solutions of design scenarios', function () {
-  this.timeout(120_000);
-
+describe('validating the solutions of design scenarios', () => {
   it('passes a safe flow on a diagram that meets its goals', async () => {
     assert.deepEqual(await validate(packWith()), { failed: 0, out: '✔ desk\nSolutions: 1 passed, 0 failed' });
   });

@@ -74,7 +74,7 @@ describe('the site', function () {
   /** Playwright scrolls the page when it retries a target that still moves, which would push other parts out of view. */
   const IN_VIEW = { scroll: 'none' };
   const tapInView = (page, name) => page.getByRole('button', { name }).tap(IN_VIEW);
-  const untilDone = (page) => page.locator('.task[data-state="done"]').waitFor({ timeout: 60_000 });
+  const untilDone = (page) => page.locator('.task[data-state="done"]').waitFor();
 
   async function tapMenu(page, node, item) {
     await page.locator('.main-picture [data-node]', { hasText: node }).first().tap(IN_VIEW);

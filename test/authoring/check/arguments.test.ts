@@ -45,9 +45,7 @@ function naming(...scenes: [string, string][]): string {
   return stringify({ questions: [{ ...ARGUED, argument: { ...ARGUED.argument, steps } }] });
 }
 
-describe('the check of arguments', function () {
-  this.timeout(120_000);
-
+describe('the check of arguments', () => {
   it('accepts a scene that violates the property, and says what is wrong with the others', async () => {
     const questions = naming(
       ['broken', 'agreement'],

@@ -6,9 +6,7 @@ import { python } from '#course/grader/languages/language.ts';
 import { childScript } from '../../course/grader/support.ts';
 import { asPack, assemblePack, COUNTER } from '../publish/every-feature.ts';
 
-describe('the check of starters', function () {
-  this.timeout(60_000);
-
+describe('the check of starters', () => {
   it('skips a language whose toolchain is missing, says so, and still runs the others', async () => {
     const files = await assemblePack();
     // The solution only passes the sample's own tests.

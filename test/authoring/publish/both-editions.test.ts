@@ -48,8 +48,7 @@ const SOLUTIONS = {
   'returns None': [{ language: python, sources: [file('solution.py', IN_PYTHON)] }, 'report() has to return'],
 };
 
-describe("the instructor's and the students' edition", function () {
-  this.timeout(120_000);
+describe("the instructor's and the students' edition", () => {
   const grader = sourceGrader({ reuse: true });
   const disk = new Disk();
   const editions = {};

@@ -102,8 +102,7 @@ describe('a case in shards', () => {
   });
 });
 
-describe('a case of a Python program on several cores', function () {
-  this.timeout(120_000);
+describe('a case of a Python program on several cores', () => {
   before(needs(python));
   const single = sourceGrader({ cores: 1 });
   const several = sourceGrader({ cores: 3 });

@@ -1,6 +1,7 @@
 /** A learner's actions in the window, for the tests from outside and for the screenshots. */
 import { errors, type Frame, type Locator } from 'playwright-core';
-import { insist, LIST_PATIENCE_MS, type Window } from '#harness/workbench.ts';
+import { stretched } from '#scripts/lib/machine-load.ts';
+import { insist, soon, type Window } from '#harness/workbench.ts';
 
 /** A command's title in the palette. */
 export function title(command: string): string {
@@ -52,7 +53,7 @@ export async function connectKey(
 /** Chooses from the list with this question. */
 export async function answer(workbench: Window, question: string, entry: string): Promise<void> {
   // Only the visible part of a long list is drawn until something is typed.
-  await fieldOf(workbench, question).fill(entry, { timeout: LIST_PATIENCE_MS });
+  await fieldOf(workbench, question).fill(entry, soon());
   await accept(workbench, question, entry);
 }
 
@@ -65,10 +66,9 @@ function fieldOf({ page }: Window, question: string): Locator {
 /** Accepts the selected entry of the list with this question. */
 async function accept(workbench: Window, question: string, entry: string): Promise<void> {
   const { page } = workbench;
-  const soon = { timeout: LIST_PATIENCE_MS };
-  await fieldOf(workbench, question).waitFor(soon);
+  await fieldOf(workbench, question).waitFor(soon());
   // The entry is accepted by keyboard, because a hover at the mouse would cover the opened editor.
-  await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: entry }).waitFor(soon);
+  await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: entry }).waitFor(soon());
   await page.keyboard.press('Enter');
 }
 
@@ -98,13 +98,12 @@ export async function openFreePlay(workbench: Window, name: string): Promise<Fra
 /** Opens a file of the workspace in an editor. */
 export async function openFile(workbench: Window, name: string): Promise<void> {
   const { page } = workbench;
-  const soon = { timeout: LIST_PATIENCE_MS };
   await insist(`Opening ${name}`, async () => {
     await workbench.command('Go to File...');
-    await page.locator('.quick-input-widget input[placeholder^="Search files"]').fill(name, soon);
-    await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: name }).waitFor(soon);
+    await page.locator('.quick-input-widget input[placeholder^="Search files"]').fill(name, soon());
+    await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: name }).waitFor(soon());
     await page.keyboard.press('Enter');
-    await page.locator('.tab.active', { hasText: name }).waitFor(soon);
+    await page.locator('.tab.active', { hasText: name }).waitFor(soon());
   });
 }
 
@@ -117,8 +116,8 @@ export async function closeEditors(workbench: Window): Promise<void> {
 export async function runDesign({ page }: Window): Promise<void> {
   const tab = page.locator('.tab', { hasText: 'Design: ' }).first();
   await insist('Running the design', async () => {
-    if (!(await tab.isVisible())) await page.getByText('Run This Design').click({ timeout: LIST_PATIENCE_MS });
-    await tab.waitFor({ timeout: LIST_PATIENCE_MS });
+    if (!(await tab.isVisible())) await page.getByText('Run This Design').click(soon());
+    await tab.waitFor(soon());
   });
 }
 
@@ -194,7 +193,7 @@ export async function revealInTree(workbench: Window, name: string | RegExp): Pr
   const { page } = workbench;
   for (let key = 'Home'; ; key = key === 'Home' ? 'End' : 'Home') {
     try {
-      await item.waitFor({ timeout: 1_000 });
+      await item.waitFor({ timeout: stretched(1_000) });
       return item;
     } catch (error) {
       if (!(error instanceof errors.TimeoutError)) throw error;

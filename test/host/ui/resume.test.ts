@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout } from 'node:timers/promises';
+import { stretched } from '#scripts/lib/machine-load.ts';
 import { openWithoutNode, openWorkbench } from '#harness/workbench.ts';
 import { chooseInterview, waitForPanel, title } from './learner.ts';
 
@@ -80,7 +81,7 @@ for (const [edition, open] of Object.entries(EDITIONS))
         await project.getByRole('tab', { name: 'Drawing' }).click();
         await project.getByRole('button', { name: 'Start with users, an API and a database' }).click();
         await project.locator('.react-flow__node', { hasText: 'Database' }).waitFor();
-        await setTimeout(SAVING_MS);
+        await setTimeout(stretched(SAVING_MS));
         await kill();
         await window.command(title('Rehearse a Project Deep Dive'));
         await window.page.locator('.quick-input-list').getByText('Webhooks').click();
@@ -98,7 +99,7 @@ for (const [edition, open] of Object.entries(EDITIONS))
       const notes = async () => (await interview()).getByRole('textbox', { name: 'Sum up the requirements' });
       const write = async (text: string): Promise<void> => {
         await (await notes()).fill(text);
-        if (window.workspace) await setTimeout(SAVING_MS);
+        if (window.workspace) await setTimeout(stretched(SAVING_MS));
       };
       const resume = () => chooseInterview(window, 'Resume: Design a URL shortener');
       const isWhole = async (text: string): Promise<void> => {

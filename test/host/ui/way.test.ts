@@ -1,7 +1,7 @@
 // @tag second-half
 /** A lesson, simulations, an exercise and a mock share a window, which takes longer to start than most tests. */
 import assert from 'node:assert/strict';
-import { insist, LIST_PATIENCE_MS, openWorkbench, type Workbench } from '#harness/workbench.ts';
+import { insist, soon, openWorkbench, type Workbench } from '#harness/workbench.ts';
 import { choose, chooseInterview, closeEditors, waitForPanel, openFile, openSimulation, title } from './learner.ts';
 
 const DESIGN = 'flowchart LR\n  users[Users] --> cdn[CDN] --> api[API] --> db[(DynamoDB)]\n  users --> api';
@@ -27,13 +27,12 @@ describe("a newcomer's way through a window", () => {
   it('has no commands for authors in the palette', async () => {
     const { page } = workbench;
     const rows = page.locator('.quick-input-list .monaco-list-row', { hasText: /Mastery: .*Pack/ });
-    const soon = { timeout: LIST_PATIENCE_MS };
     let listed: string[] = [];
     // An editor that is still opening takes the focus, which closes the palette.
     await insist('Listing the commands for packs', async () => {
       await page.keyboard.press('F1');
-      await page.locator('.quick-input-widget input[type="text"]').fill(`>${title('Pack')}`, soon);
-      await rows.filter({ hasText: 'New Course Pack' }).waitFor(soon);
+      await page.locator('.quick-input-widget input[type="text"]').fill(`>${title('Pack')}`, soon());
+      await rows.filter({ hasText: 'New Course Pack' }).waitFor(soon());
       listed = await rows.allTextContents();
     });
     // Students add their instructor's pack with Add Pack Folder, so that command isn't only for authors.

@@ -46,8 +46,7 @@ function goOn(mock: string, begin: number, files?: Map<string, string>) {
   };
 }
 
-describe('a mock that an assistant leads', function () {
-  this.timeout(120_000);
+describe('a mock that an assistant leads', () => {
   let played;
   before(async () => (played = await playWholeMock(at(0))));
 

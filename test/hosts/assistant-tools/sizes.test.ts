@@ -20,9 +20,7 @@ function* descriptionsIn(value): Iterable<string> {
   for (const member of Object.values(value)) yield* descriptionsIn(member);
 }
 
-describe('the texts for assistants', function () {
-  this.timeout(120_000);
-
+describe('the texts for assistants', () => {
   it('have no description of a tool or an argument beyond 2,000 characters', () => {
     const all = [...descriptionsIn(editorTools)];
     assert.ok(all.length > editorTools.length);

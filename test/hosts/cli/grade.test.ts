@@ -237,7 +237,7 @@ describe('dsim grade', () => {
       await needs(python).call(this);
       const result = await grade(COUNTER, 'snakes', '--json g.json --language Python --time-limit-factor 30');
       assert.deepEqual([pointsIn(result), existsSync(trace)], [[2, 2, 2, null], true]);
-    }).timeout(120_000);
+    });
   });
 
   it('says so if the exercise takes long to load', async () => {

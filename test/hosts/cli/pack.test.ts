@@ -65,9 +65,7 @@ const WITH_SURVIVING_MUTANT = {
     export default cases({ positive: (t) => t.expect.equal(t.learner.call('one') > 0, true, 'It is positive.') });`,
 };
 
-describe('dsim pack --strict', function () {
-  this.timeout(60_000);
-
+describe('dsim pack --strict', () => {
   it('refuses what only check-pack finds, and shows its line', async () => {
     assert.match(
       await packed('finally: n1 is crashed', '--strict'),
@@ -89,8 +87,7 @@ describe('dsim pack --strict', function () {
     ));
 });
 
-describe('dsim pack', function () {
-  this.timeout(60_000);
+describe('dsim pack', () => {
   const SOLVED = { ...WITH_SURVIVING_MUTANT, [`${EXERCISE}/starter/one.ts`]: 'export const one = () => 3 - 2;' };
   const withCases = (...cases) => ({
     [`${EXERCISE}/exercise.json`]: JSON.stringify({

@@ -36,9 +36,10 @@ export function serve(dsim, disk, port, ...options) {
     },
     /** Sends a request, and retries like a client while there is no leader. */
     async ask(server, method, path, body) {
-      for (let tries = 1; ; tries++) {
+      for (;;) {
         const response = await fetch(`http://${HOST}:${port + server}${path}`, { method, body }).catch(() => undefined);
-        if ((response && response.status !== 503) || tries === 100) return response?.text();
+        if (response && response.status !== 503) return response.text();
+        if (child.exitCode !== null) throw new Error(`The store has ended:\n${output}`);
         await new Promise((resolve) => setTimeout(resolve, response ? 0 : 300));
       }
     },

@@ -1,12 +1,13 @@
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mock } from 'node:test';
-import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
+import { getEnvironmentData } from 'node:worker_threads';
 import { inProject } from '#scripts/lib/project.ts';
 import * as inBrowser from '#shared/os/thread.browser.ts';
 import { startThread, type WorkerThread } from '#shared/os/thread.ts';
+import { until } from '#harness/until.ts';
 
 /** Collects everything that a thread reports until it ends. */
 function heardFrom(thread: WorkerThread): Promise<readonly unknown[]> {
@@ -50,9 +51,9 @@ describe('a thread in Node', () => {
     });
 
   it('is ended when it outgrows the budget', async () => {
-    // The thread stops growing at 200 MB, and ends by itself after 8 s.
+    // The thread stops growing at 200 MB, and ends by itself after 100 s.
     const grow = `globalThis.all = Array.from({ length: 250 }, () => new Array(1e5).fill(0.5));
-        for (const end = Date.now() + 8000; Date.now() < end; );`;
+        for (const end = Date.now() + 100_000; Date.now() < end; );`;
     const main = `const { startThread } = await import('${pathToFileURL(inProject('src/shared/os/thread.ts')).href}');
         const script = new URL(${JSON.stringify(`data:text/javascript,${encodeURIComponent(grow)}`)});
         startThread({ script }, 64).listen({
@@ -70,10 +71,11 @@ describe('a thread in Node', () => {
       `globalThis.all = Array.from({ length: ${megabytes} }, () => new Array(2 ** 17).fill(0.5));
       t.tellParent('holds'); t.hearParent((message) => (t.tellParent(message), t.finishThread()));`;
     /** A thread that has been measured with its whole heap. */
-    async function grown(code: string): Promise<WorkerThread> {
+    async function grown(megabytes: number, code = holding(megabytes)): Promise<WorkerThread> {
       const thread = start(code);
       await new Promise((message) => thread.listen({ message, error: assert.ifError, exit() {} }));
-      await setTimeout(500);
+      const isItsSize = (measured: number) => measured >= megabytes && measured < megabytes + 50;
+      await until(() => getEnvironmentData('dsim.heaps').megabytes.some(isItsSize), 'the heap to be measured');
       return thread;
     }
     async function assertAlive(thread: WorkerThread): Promise<void> {
@@ -82,15 +84,15 @@ describe('a thread in Node', () => {
     }
 
     it('is ended if it is the largest when they exceed their budget together', async () => {
-      const large = await grown(holding(130));
+      const large = await grown(130);
       const heard = heardFrom(large);
-      const small = await grown(holding(80));
+      const small = await grown(80);
       assert.deepEqual(await heard, ['out of memory']);
       await assertAlive(small);
     });
 
     it('is ended in place of a larger one that is idle', async () => {
-      const idle = await grown(holding(130));
+      const idle = await grown(130);
       idle.listen(undefined);
       assert.equal((await heardFrom(start(holding(80)))).at(-1), 'out of memory');
       await assertAlive(idle);
@@ -98,11 +100,11 @@ describe('a thread in Node', () => {
 
     it('shares the budget with the threads of other threads, until those end', async () => {
       const inner = JSON.stringify(scriptOf(holding(80)).href);
-      const outer = await grown(`t.startThread({ script: new URL(${inner}) }).listen({ message: t.tellParent })`);
+      const outer = await grown(80, `t.startThread({ script: new URL(${inner}) }).listen({ message: t.tellParent })`);
       assert.equal((await heardFrom(start(holding(130)))).at(-1), 'out of memory');
       outer.end();
       await heardFrom(outer);
-      await assertAlive(await grown(holding(130)));
+      await assertAlive(await grown(130));
     });
   });
 

@@ -47,8 +47,7 @@ describe('the page about histories', () => {
     ['java', java, 'Recorder.java', 'java'],
     ['go', go, 'recorder.go', 'go', 'run'],
   ] as const) {
-    it(`has a recorder in ${name} whose history can be judged`, async function () {
-      this.timeout(120_000);
+    it(`has a recorder in ${name} whose history can be judged`, async () => {
       if (language) await needs(language).call(this);
       const folder = mkdtempSync(join(tmpdir(), 'recorder-'));
       try {

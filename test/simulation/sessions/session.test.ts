@@ -74,8 +74,7 @@ describe('a session', () => {
     assert.equal((await session.seek({ time: 20_000_000 })).properties.at(-1)?.openUntil, 7_000_000);
   });
 
-  it('stops after very many steps, including the clock, and continues on request', async function () {
-    this.timeout(60_000);
+  it('stops after very many steps, including the clock, and continues on request', async () => {
     const session = createSession('raft', LONG);
     const stopped = await session.seek({ time: 60_000_000 });
     assert.equal(stopped.cursor.step, 200_000);

@@ -124,7 +124,6 @@ describe('a simulator’s opening view', () => {
       const open = async (chosen = {}) => {
         await opened?.close();
         ({ page, opened } = await showModel(model, { ...WIDE, kept: { look: { ...look, ...chosen } } }));
-        page.setDefaultTimeout(20_000);
       };
       const show = async (time) => {
         // The answer to a click starts the playback, which would go back to a breakpoint.

@@ -38,8 +38,7 @@ const SLIPS = [
   ['projection', 'counts', '(cents[sale.product]', '(cents[sale.prodcut]', /Hint: Follow the result of value\(\)/],
 ] as const;
 
-describe('the failure of a solution with a slip', function () {
-  this.timeout(120_000);
+describe('the failure of a solution with a slip', () => {
   const grader = sourceGrader({ reuse: true });
   after(() => grader.dispose());
 

@@ -9,8 +9,7 @@ const CODE = `export class Log {
 const CALLS = `const log = t.learner.create('Log');
   const [first] = ['open', 'write', 'open', 'write'].map((method) => log.start(method));`;
 
-describe('the method that a failure names', function () {
-  this.timeout(30_000);
+describe('the method that a failure names', () => {
   const grader = sourceGrader({ reuse: true });
   after(() => grader.dispose());
 

@@ -99,8 +99,7 @@ const LANGUAGES = [
 const read = (file) => readFileSync(inProject(file), 'utf8');
 
 for (const { language, file, declaration, cases, advice } of LANGUAGES)
-  describe(`what is declared for ${language.title}`, function () {
-    this.timeout(120_000);
+  describe(`what is declared for ${language.title}`, () => {
     const grade = gradeIn(language);
     const program = read(`test/course/grader/languages/declared/${language.entry}`);
 

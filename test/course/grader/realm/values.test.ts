@@ -24,8 +24,7 @@ export class Node {
   inspect() { return [this.compared, this.changed]; }
 }`;
 
-describe('the values of a solution in TypeScript', function () {
-  this.timeout(60_000);
+describe('the values of a solution in TypeScript', () => {
   const grader = sourceGrader({ reuse: true });
   after(() => grader.dispose());
 

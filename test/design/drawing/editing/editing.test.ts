@@ -125,7 +125,7 @@ describe('Editing a design', () => {
       assert.equal(readDesign(renamed).boxes.find((box) => box.id === id)!.label, label);
       assert.deepEqual(await mermaidsGraph(renamed), ourGraph(text));
     }
-  }).timeout(60_000);
+  });
 
   it('removes a box with all that refers to it', () => {
     assert.equal(withoutBox(chart('cache; users --> api'), 'cache'), chart('users --> api'));
@@ -164,7 +164,7 @@ describe('Editing a design', () => {
       );
       assert.deepEqual(readDesign(text).problems, [], edge);
     }
-  }).timeout(60_000);
+  });
 
   it('refuses what makes no sense', () => {
     const text = chart(SHOP);

@@ -58,7 +58,7 @@ describe('The parser of flowcharts', () => {
   for (const [name, text] of Object.entries(SAMPLES))
     it(`agrees with Mermaid on ${name}`, async () => {
       assert.deepEqual(ourGraph(text), await mermaidsGraph(text));
-    }).timeout(60_000);
+    });
 
   it('gives labels as people see them', () => {
     const { nodes } = parseFlowchart(

@@ -74,8 +74,7 @@ function observed(visits, always) {
 
 describe('the reduced search', () => {
   for (let seed = 1; seed <= sampleSize(seeds(60)); seed++)
-    it(`sees what the full search sees, in flow ${seed}`, function () {
-      this.timeout(60_000);
+    it(`sees what the full search sees, in flow ${seed}`, () => {
       const flow = flowOf(Random.fromSeed(seed));
       const [{ program, judge }] = runnablesIn(drawingFor(flow).text);
       const explorer = new Explorer(program);

@@ -13,9 +13,7 @@ async function summaryOf(race: string, steps: string): Promise<string> {
   return [summary, ...problems.map(({ message }) => message)].join(' ');
 }
 
-describe('a built-in race', function () {
-  this.timeout(60_000);
-
+describe('a built-in race', () => {
   for (const [race, fixes] of Object.entries(parse(readFileSync(new URL('right-fixes.yaml', import.meta.url), 'utf8'))))
     for (const [index, steps] of fixes.entries())
       it(`accepts right fix ${index + 1} of ${race}`, async () => assert.match(await summaryOf(race, steps), /^Safe/));

@@ -3,9 +3,7 @@ import { call, readWhole } from '../context.ts';
 
 const FOLDER = { read: async () => '{"runs": []}', write: async () => {} };
 
-describe("the end of an assistant's mock", function () {
-  this.timeout(120_000);
-
+describe("the end of an assistant's mock", () => {
   for (const [where, mocks] of Object.entries({ 'in the folder': FOLDER, 'in a link': undefined }))
     it(`says what recording it does, if the mock is ${where}`, async () => {
       const verdict = { mock: 'project:mock:45:senior:7', hire: true, defended: true, summary: 'Good.' };

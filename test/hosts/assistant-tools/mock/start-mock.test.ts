@@ -6,9 +6,7 @@ async function modeOf(settings: object) {
   return /This is a (\w+) interview/u.exec(text)?.[1];
 }
 
-describe("the start of an assistant's mock", function () {
-  this.timeout(120_000);
-
+describe("the start of an assistant's mock", () => {
   it('is guided only if the user asks for it', async () =>
     assert.deepEqual([await modeOf({}), await modeOf({ guided: true })], ['mock', 'guided']));
 

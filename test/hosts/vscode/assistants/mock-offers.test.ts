@@ -15,8 +15,7 @@ const FOLDER = 'storage/assistant-mocks';
 const HOUR = 3_600_000;
 const GAP = { gap: 'You gave no numbers.', principle: 'core/ownership', ask: 'How much?', answer: 'A figure.' };
 
-describe("an assistant's mock in our folder", function () {
-  this.timeout(60_000);
+describe("an assistant's mock in our folder", () => {
   let editor: Editor;
   let clock;
   /** The messages so far, and the button that the learner presses in the next one. */

@@ -10,5 +10,5 @@ describe('New Course Pack', () => {
     } finally {
       close();
     }
-  }).timeout(120_000);
+  });
 });

@@ -7,8 +7,7 @@ import { openWindow, ROUND } from '../storage/whole-window.ts';
 
 const FOLDER = `workspace/exercises/${ROUND.itemId}`;
 
-describe('a copy of an exercise', function () {
-  this.timeout(120_000);
+describe('a copy of an exercise', () => {
   let window;
   /** The page in part 2 of the round, with a failure and a hint. */
   let before;

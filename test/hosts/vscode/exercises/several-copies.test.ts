@@ -6,8 +6,7 @@ import { openWindow } from '../storage/whole-window.ts';
 const EXERCISE = { packId: 'core', topicId: 'circuit-breaker', itemId: 'circuit-breaker' };
 const FIRST = 'exercises/circuit-breaker';
 
-describe('an exercise with several folders', function () {
-  this.timeout(60_000);
+describe('an exercise with several folders', () => {
   let window;
   beforeEach(async () => {
     window = await openWindow();

@@ -4,9 +4,7 @@ import { linesOf } from '#harness/expected.ts';
 import { until } from '#harness/until.ts';
 import { inEditor } from '../../../transcripts/kit/editor.ts';
 
-describe('the Mock Interview page', function () {
-  this.timeout(120_000);
-
+describe('the Mock Interview page', () => {
   it('offers to resume a mock that is begun beside it, although the mock is saved only later', () =>
     linesOf(
       inEditor(async function* (editor) {

@@ -5,8 +5,7 @@ import { openWindow, ROUND } from '../storage/whole-window.ts';
 
 const DYNAMO = { packId: 'core', topicId: 'dynamo-to-dynamodb' };
 
-describe('the tabs of the course', function () {
-  this.timeout(120_000);
+describe('the tabs of the course', () => {
   let window;
   beforeEach(async () => void (window = await openWindow()));
   afterEach(() => window.close());

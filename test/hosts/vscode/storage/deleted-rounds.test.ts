@@ -22,8 +22,7 @@ import { withComputers } from './computers.ts';
 
 const [MINUTE, DAY] = [60_000, 86_400_000];
 
-describe('a round whose deletion is recorded', function () {
-  this.timeout(60_000);
+describe('a round whose deletion is recorded', () => {
   const computer = withComputers();
   let packs, shop, chat;
   before(async () => {

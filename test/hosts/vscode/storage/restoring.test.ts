@@ -6,8 +6,7 @@ import { commandId } from '#hosts/vscode/commands.ts';
 import { listVersions } from '#hosts/vscode/storage/earlier-versions.ts';
 import { openWindow } from './whole-window.ts';
 
-describe("a question's earlier version", function () {
-  this.timeout(60_000);
+describe("a question's earlier version", () => {
   let window;
   beforeEach(async () => void (window = await openWindow()));
   afterEach(() => window.close());

@@ -5,9 +5,7 @@ import { openWindow } from './whole-window.ts';
 const LATER = JSON.stringify({ at: 5, kind: 'a later kind', texts: 'Acme' });
 const KEYS = ['interview/5', 'experience/story/5', 'experience/project/5'];
 
-describe("what can't be read", function () {
-  this.timeout(60_000);
-
+describe("what can't be read", () => {
   it('is shown in its list, and is set aside into a file that an import reads, or deleted', async () => {
     const { editor, storage, run, ask, shows, close } = await openWindow();
     const { answers } = editor.window;

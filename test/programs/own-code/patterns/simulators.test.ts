@@ -29,8 +29,7 @@ const EXPECTED: Record<PatternName, { right: string[]; mistake: [string, string]
   },
 };
 
-describe('a simulator with the code of an exercise', function () {
-  this.timeout(60_000);
+describe('a simulator with the code of an exercise', () => {
   let lab: Lab;
   beforeEach(() => void (lab = new Lab()));
   afterEach(() => lab.dispose());

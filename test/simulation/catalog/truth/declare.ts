@@ -8,8 +8,7 @@ const RUNS = 20;
 
 export function itIsTrueInFreePlay(auditors) {
   for (const auditor of auditors)
-    it(`${auditor.simulator}: shows only what its trace confirms`, async function () {
-      this.timeout(120_000);
+    it(`${auditor.simulator}: shows only what its trace confirms`, async () => {
       for (let seed = 1; seed <= sampleSize(seeds(RUNS)); seed++) {
         const { report } = await auditRun(auditor, seed);
         if (report) assert.fail(report);

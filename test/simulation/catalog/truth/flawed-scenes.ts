@@ -13,8 +13,7 @@ const AFTERMATH = 10;
 /** @param scenes for each scene of the topic, a sentence that has to be told in it */
 export function itIsTrueInScenes(auditor, topic: string, scenes: Record<string, RegExp>) {
   for (const [id, damage] of Object.entries(scenes))
-    it(`${id}: tells the damage, and shows only what its trace confirms`, async function () {
-      this.timeout(60_000);
+    it(`${id}: tells the damage, and shows only what its trace confirms`, async () => {
       const file = inProject(`exercises/core/topics/${topic}/scenarios/${id}.dsim`);
       // A scene hides the parts that aren't its subject, whereas an auditor expects a simulator's whole picture.
       const scene = compileOrThrow(readFileSync(file, 'utf8').replace(/^(view architecture) of .*/m, '$1'));

@@ -28,9 +28,7 @@ function findUndrawnNames({ main, nodes, telling: { now, latest, isRoutine } }, 
   );
 }
 
-describe('the sentence of a simulator', function () {
-  this.timeout(120_000);
-
+describe('the sentence of a simulator', () => {
   it('is there from the first moment of every preset', async () => {
     const without = [];
     for (const { id } of SIMULATORS) {

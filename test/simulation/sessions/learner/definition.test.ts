@@ -31,8 +31,7 @@ const CASES = `'counts': (t) => {
   }));
 }`;
 
-describe('a learner’s failing run in the panel', function () {
-  this.timeout(30_000);
+describe('a learner’s failing run in the panel', () => {
   let grader: Grader;
   let records: RunRecord[];
   const order = { ...request(LEARNER, CASES), seed: 2 };

@@ -14,8 +14,7 @@ const SERVICES = 'Which service is your key for? [OpenAI, Anthropic, Google, Ope
 const rejected = (reason: string) =>
   `! X rejected the API key. Reason: "${reason}." Check that it is complete and still valid, and enter it again.`;
 
-describe('connecting a model', function () {
-  this.timeout(30_000);
+describe('connecting a model', () => {
   const started: StandIn[] = [];
   let standIn: StandIn;
   let user: ReturnType<typeof createUser>;

@@ -14,9 +14,7 @@ const LOST = /^The connection to X failed\..* Check that its server is running, 
 const AT_LIMIT = 'X cut the reply off at the output limit. Try again, or choose another model.';
 const TOO_SMALL = /^The context of "Large" is too small for the instructions and your text\. .*another model/u;
 
-describe('a connected service', function () {
-  // The first request loads a provider.
-  this.timeout(30_000);
+describe('a connected service', () => {
   afterEach(closeAll);
 
   for (const service of SERVICES)

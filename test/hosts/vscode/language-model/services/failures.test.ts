@@ -111,8 +111,7 @@ const OF_NETWORKS = [
   ['Failed to fetch', undefined],
 ];
 
-describe("a service's failure", function () {
-  this.timeout(30_000);
+describe("a service's failure", () => {
   afterEach(closeAll);
 
   it('has its cause, the reason that the service gives, and a remedy, after one request', async () => {

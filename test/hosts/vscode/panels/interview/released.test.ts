@@ -49,8 +49,7 @@ function assertFeedback({ feedback, dismissed }, facts): void {
   }
 }
 
-describe('a finished round of a release', function () {
-  this.timeout(60_000);
+describe('a finished round of a release', () => {
   let packs;
 
   before(async () => {
