@@ -1,5 +1,5 @@
 /** Builds the account of a run in which a thread was paused. Each thread has a lane. */
-import { findRacingSteps, type RacingSteps } from '../grading/interleavings/racing-steps.ts';
+import { findRacingSteps, overlap, type RacingSteps } from '../grading/interleavings/racing-steps.ts';
 import type { ThreadLog } from '../grading/interleavings/thread-log.ts';
 import type { JournalEvent } from '../grading/journal-entry.ts';
 import type { EventJournal } from '../grading/journal.ts';
@@ -113,8 +113,8 @@ function judgeSteps(race: RacingSteps | undefined, isDataRace: boolean): Readonl
     { remark: isDataRace ? 'unsynchronized' : (AT_LOCKS[step.kind] ?? when), role: 'cause' },
   ];
   // One step for each of the two is enough to show the interference, and a write shows it best.
-  const interfering = [first, second].flatMap(({ location }) => {
-    const here = between.filter((step) => step.location === location);
+  const interfering = [first, second].flatMap((racing) => {
+    const here = between.filter((step) => overlap(step, racing));
     return here.findLast(({ kind }) => kind === 'write') ?? here[0] ?? [];
   });
   return new Map([

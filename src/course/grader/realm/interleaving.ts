@@ -5,8 +5,8 @@ export interface ThreadStep {
   readonly kind: 'read' | 'write' | 'lock' | 'unlock' | 'request';
   /** From 1 for the test's calls in their order, and from -1 down for the threads that the code has started. */
   readonly thread: number;
-  /** Identifies the field, element or object within the run. */
-  readonly location: string;
+  /** Identifies each field, element or object that it touches within the run. Copying a struct touches several. */
+  readonly cells: readonly string[];
   /** The name of a field, or a call such as `Map.put()`. */
   readonly label: string;
   /** The number of the point before the step, or 0 if the thread can't be paused there. */

@@ -50,7 +50,7 @@ type Effect =
   | readonly ['mistake', ReportedError]
   | readonly ['paused', number]
   | readonly ['resumed']
-  | readonly ['step', number, ThreadStep['kind'], string, string, number, Places]
+  | readonly ['step', number, ThreadStep['kind'], readonly string[], string, number, Places]
   | readonly ['race', string, number];
 
 interface Reply {
@@ -202,8 +202,8 @@ function startProgram(connection: ProcessConnection, host: HostBridge, run?: Run
       case 'resumed':
         return run?.interleaving?.record({ kind: 'resumed' });
       case 'step': {
-        const [, thread, kind, location, label, point, frames] = effect;
-        return run?.interleaving?.record({ kind, thread, location, label, point, stack: stackOf(frames) });
+        const [, thread, kind, cells, label, point, frames] = effect;
+        return run?.interleaving?.record({ kind, thread, cells, label, point, stack: stackOf(frames) });
       }
       case 'race':
         return run?.interleaving?.record({ kind: 'race', message: effect[1], step: effect[2] });

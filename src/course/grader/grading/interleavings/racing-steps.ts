@@ -16,7 +16,7 @@ export function findRacingSteps(log: ThreadLog): RacingSteps | undefined {
   const all = events.map(({ event }) => event);
   const [pausedAt, resumedAt] = [all.indexOf(paused), all.indexOf(resumed)];
   const stepsIn = (from: number, to?: number): readonly ThreadStep[] =>
-    all.slice(from, to).filter((event) => 'location' in event);
+    all.slice(from, to).filter((event) => 'cells' in event);
   const isOwn = ({ thread }: ThreadStep): boolean => thread === paused.thread;
   const [before, during, after] = [
     stepsIn(0, pausedAt).filter(isOwn),
@@ -49,22 +49,25 @@ export function findRacingSteps(log: ThreadLog): RacingSteps | undefined {
         : [],
     ),
   );
-  const [first, act] = pairs[0] ?? [opening, closing];
+  const [check, act] = pairs[0] ?? [opening, closing];
   // If the section changes several shared things, the runs don't show which write does the harm.
-  const isSole = acts.every(
-    (step) => step.kind !== 'write' || step.location === act.location || conflictsOf(step).length === 0,
+  const isSoleAct = acts.every((step) => step.kind !== 'write' || overlap(step, act) || conflictsOf(step).length === 0);
+  // Without that write, they show the check only if no other line has read something that is stale now.
+  const isSoleCheck = checks.every(
+    (step) =>
+      step.kind !== 'read' || step.stack === check.stack || overlap(step, check) || conflictsOf(step).length === 0,
   );
-  const second = isSole ? act : closing;
+  const [first, second] = [isSoleAct || isSoleCheck ? check : opening, isSoleAct ? act : closing];
   return { first, second, between: during.filter((other) => conflict(first, other) || conflict(second, other)) };
+}
+
+export function overlap(one: ThreadStep, other: ThreadStep): boolean {
+  return one.cells.some((cell) => other.cells.includes(cell));
 }
 
 function conflict(one: ThreadStep, other: ThreadStep): boolean {
   const kinds = [one.kind, other.kind];
-  return (
-    one.location === other.location &&
-    kinds.includes('write') &&
-    kinds.every((kind) => kind === 'read' || kind === 'write')
-  );
+  return overlap(one, other) && kinds.includes('write') && kinds.every((kind) => kind === 'read' || kind === 'write');
 }
 
 function isLocking({ kind }: ThreadStep): boolean {

@@ -23,7 +23,7 @@ export class ThreadLog implements Interleaving {
   }
 
   get steps(): readonly ThreadStep[] {
-    return this.events.flatMap(({ event }) => ('location' in event ? event : []));
+    return this.events.flatMap(({ event }) => ('cells' in event ? event : []));
   }
 
   find<Kind extends 'paused' | 'resumed' | 'race'>(kind: Kind): Extract<ThreadEvent, { kind: Kind }> | undefined {

@@ -25,7 +25,7 @@ type dsimPoints struct {
 	pauseAt  int
 	pauseFor float64
 	runners  map[int]*dsimRunner
-	targets  map[dsimUnsafe.Pointer]int
+	cells    map[dsimUnsafe.Pointer]int
 
 	calls, ownGoroutines, points, steps int
 	// The step before which a goroutine is paused.
@@ -45,7 +45,7 @@ type dsimVisit struct {
 }
 
 func dsimNewPoints(life *dsimLife) *dsimPoints {
-	return &dsimPoints{life: life, pauseAt: -1, runners: map[int]*dsimRunner{}, targets: map[dsimUnsafe.Pointer]int{}}
+	return &dsimPoints{life: life, pauseAt: -1, runners: map[int]*dsimRunner{}, cells: map[dsimUnsafe.Pointer]int{}}
 }
 
 func (d *dsimDriver) beginEvent(pause []any) {
@@ -101,11 +101,19 @@ func (p *dsimPoints) reach(step dsimSimulation.Step) {
 	p.checkRace(step)
 	p.steps++
 	if dsimIsTracing {
-		if p.targets[step.Target] == 0 {
-			p.targets[step.Target] = len(p.targets) + 1
-		}
-		p.life.did("step", runner.number, step.Kind, dsimFmt.Sprint(p.targets[step.Target]), step.Label, point, dsimPlaces())
+		p.life.did("step", runner.number, step.Kind, p.nameCells(step), step.Label, point, dsimPlaces())
 	}
+}
+
+// nameCells numbers addresses as they are first used, because they differ from run to run.
+func (p *dsimPoints) nameCells(step dsimSimulation.Step) (names []any) {
+	for _, cell := range step.Cells() {
+		if p.cells[cell] == 0 {
+			p.cells[cell] = len(p.cells) + 1
+		}
+		names = append(names, dsimFmt.Sprint(p.cells[cell]))
+	}
+	return names
 }
 
 func (p *dsimPoints) pause(runner *dsimRunner, step dsimSimulation.Step) {
@@ -117,31 +125,48 @@ func (p *dsimPoints) pause(runner *dsimRunner, step dsimSimulation.Step) {
 }
 
 func (p *dsimPoints) yieldIfSpinning(visits int) {
-	period, delay := dsimSpins, 1.0
-	if p.paused != nil {
-		if period = dsimSpinsInPause; p.pauseFor == 0 {
-			delay = 0
-		}
-	}
-	if visits%period == 0 && dsimCanPause() {
-		p.life.sleep(delay)
+	if p.paused != nil && visits%dsimSpinsInPause == 0 && dsimCanPause() {
+		p.life.tasks.await(func() bool { return p.paused == nil }, true)
+	} else if visits%dsimSpins == 0 && dsimCanPause() {
+		p.life.sleep(1)
 	}
 }
 
-// checkRace reports a data race as Go's memory model defines it: one goroutine stands right before a plain access, so
-// nothing orders that and another one's access, and one of the two is a write.
+// checkRace reports a data race as Go's memory model defines it: one goroutine stands right before an access, so
+// nothing orders that and another one's access, one of the two is a write, and they aren't both atomic.
 func (p *dsimPoints) checkRace(step dsimSimulation.Step) {
 	paused := p.paused
-	if paused == nil || p.hasRace || !paused.IsExposed || !step.IsExposed || paused.Target != step.Target {
+	if paused == nil || p.hasRace || paused.Kind != "write" && step.Kind != "write" || !dsimIsUnordered(*paused, step) {
 		return
 	}
-	if p.hasRace = paused.Kind == "write" || step.Kind == "write"; p.hasRace {
+	if p.hasRace = dsimOverlap(*paused, step); p.hasRace {
+		// A field says more than the struct around it, and a variable more than a function of sync/atomic.
+		if step.Exposure == dsimSimulation.Atomic || paused.Exposure == dsimSimulation.Plain && len(paused.Cells()) < len(step.Cells()) {
+			step = *paused
+		}
 		subject := step.Label
 		if dsimStrings.HasSuffix(subject, "()") {
 			subject = subject[:dsimStrings.LastIndexByte(subject, '.')]
 		}
 		p.life.did("race", "Two goroutines use "+subject+" at once, and one of them changes it. That is a data race.", p.steps)
 	}
+}
+
+func dsimIsUnordered(one, other dsimSimulation.Step) bool {
+	return one.Exposure == dsimSimulation.Plain && other.Exposure != dsimSimulation.Unknown ||
+		other.Exposure == dsimSimulation.Plain && one.Exposure != dsimSimulation.Unknown
+}
+
+func dsimOverlap(one, other dsimSimulation.Step) bool {
+	others := other.Cells()
+	for _, cell := range one.Cells() {
+		for _, each := range others {
+			if each == cell {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // dsimCanPause says whether the solution's code is running on a task of its own, and not in a callback of the standard

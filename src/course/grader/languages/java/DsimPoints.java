@@ -88,7 +88,8 @@ final class DsimPoints {
     checkWatched(isPoint);
     int point = isPoint ? ++points : 0;
     if (isPoint && point == pauseAt) pause(runner, isExposed ? target : null);
-    else if (visits > 0 && visits % (isPaused ? SPINS_IN_PAUSE : SPINS) == 0) life.sleep(isPaused && pauseFor == 0 ? 0 : 1);
+    else if (visits > 0 && isPaused && visits % SPINS_IN_PAUSE == 0) life.await(() -> !isPaused, DsimLife.FOREVER);
+    else if (visits > 0 && visits % SPINS == 0) life.sleep(1);
     if (!isCall && !isCounted) return;
     DsimStep step = DsimStep.of(site, target, index);
     if (isCall) locks.enter(target, step.kind().equals("read"));
@@ -126,7 +127,7 @@ final class DsimPoints {
   private void report(Runner runner, DsimStep step, int point) {
     steps++;
     if (!DsimDriver.isTracing) return;
-    String location = objectNumbers.computeIfAbsent(step.target(), key -> objectNumbers.size()) + step.part();
-    life.did("step", runner.number, step.kind(), location, step.label(), point, DsimModules.callers());
+    String cell = objectNumbers.computeIfAbsent(step.target(), key -> objectNumbers.size()) + step.part();
+    life.did("step", runner.number, step.kind(), List.of(cell), step.label(), point, DsimModules.callers());
   }
 }

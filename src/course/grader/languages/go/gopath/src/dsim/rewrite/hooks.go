@@ -8,6 +8,7 @@ import (
 	"go/ast"
 	"go/token"
 	"go/types"
+	"path/filepath"
 	"regexp"
 	"strings"
 )
@@ -30,7 +31,7 @@ func (u *unit) wantsHooks() bool {
 func (u *unit) planHooks() {
 	shared := u.findSharing()
 	for _, each := range u.files {
-		planner := &planner{file: each, sharing: shared}
+		planner := &planner{file: each, sharing: shared, writtenMaps: map[ast.Expr]bool{}}
 		for _, declaration := range each.tree.Decls {
 			if function, ok := declaration.(*ast.FuncDecl); ok && function.Body != nil {
 				ast.Inspect(function.Body, planner.visit)
@@ -63,6 +64,8 @@ type planner struct {
 	sharing *sharing
 	// The nodes around the one that is visited, the innermost last.
 	parents []ast.Node
+	// The maps whose hook is at the end of their assignment.
+	writtenMaps map[ast.Expr]bool
 }
 
 // add puts a hook inside of those that a node already has.
@@ -105,20 +108,41 @@ func (p *planner) planAssignment(statement *ast.AssignStmt) {
 	}
 	last := len(statement.Lhs) - 1
 	for _, target := range statement.Lhs {
-		if p.sharing.isShared(target) && !p.hasCall(target, token.NoPos) {
+		if write := p.planWrite(target); write != "" {
 			p.add(statement.Lhs[last], "\x00, _")
-			p.add(statement.Rhs[last], "\x00, %s(&%s, %q)", p.simulated("Write"), p.original(target.Pos(), target.End()), types.ExprString(target))
+			p.add(statement.Rhs[last], "\x00, %s", write)
 		}
 	}
 }
 
-func (p *planner) planModification(target ast.Expr, isExposed bool) {
+// planWrite returns the hook that is evaluated right before a target changes, or nothing.
+func (p *planner) planWrite(target ast.Expr) string {
+	if entry, ok := target.(*ast.IndexExpr); ok && isMap(p.info.TypeOf(entry.X)) && p.isRepeatable(entry.X) {
+		p.writtenMaps[entry.X] = true
+		entries, label := p.original(entry.X.Pos(), entry.X.End()), "the map "+types.ExprString(entry.X)
+		return fmt.Sprintf("%s(%s, %q, %q, %s)", p.simulated("Map"), entries, "write", label, p.plainIf(true))
+	}
+	if p.sharing.isShared(target) && p.isRepeatable(target) {
+		return fmt.Sprintf("%s(&%s, %q)", p.simulated("Write"), p.original(target.Pos(), target.End()), types.ExprString(target))
+	}
+	return ""
+}
+
+func (p *planner) planModification(target ast.Expr, isAlone bool) {
 	if p.sharing.isShared(target) {
-		p.add(target, "*%s(&\x00, %q, %t)", p.simulated("Modify"), types.ExprString(target), isExposed)
+		p.add(target, "*%s(&\x00, %q, %s)", p.simulated("Modify"), types.ExprString(target), p.plainIf(isAlone))
 	}
 }
 
-// No verdict on an atomic rests on these names. They only decide which steps of two goroutines an account connects.
+// plainIf returns the exposure of an access, which is plain if nothing can synchronize between it and its hook.
+func (p *planner) plainIf(isAlone bool) string {
+	if isAlone {
+		return p.simulated("Plain")
+	}
+	return p.simulated("Unknown")
+}
+
+// readers has all functions of sync/atomic, sync.Map and container/list that change nothing.
 var readers = regexp.MustCompile(`^(Load|Load[IUP]\w+|Range|Len|Front|Back|Next|Prev)$`)
 
 func (p *planner) planCall(call *ast.CallExpr) {
@@ -144,11 +168,17 @@ func (p *planner) planCall(call *ast.CallExpr) {
 	case readers.MatchString(name):
 		kind = "read"
 	}
-	p.add(callee, "%s(\x00, %q, %q, %t)", p.simulated("Call"), kind, types.ExprString(callee)+"()", path == "container/list")
+	// The target of a promoted method is the struct around its receiver, whose first field may be another one.
+	isDirect := method == nil || len(method.Index()) == 1
+	exposure := p.plainIf(path == "container/list")
+	if isDirect && path == "sync/atomic" {
+		exposure = p.simulated("Atomic")
+	}
+	p.add(callee, "%s(\x00, %q, %q, %s)", p.simulated("Call"), kind, types.ExprString(callee)+"()", exposure)
 	if !isMethod {
 		return
 	}
-	if _, isPointer := p.info.TypeOf(callee.X).Underlying().(*types.Pointer); !isPointer && !types.IsInterface(p.info.TypeOf(callee.X)) && p.info.Types[callee.X].Addressable() {
+	if kind := p.info.TypeOf(callee.X); !isPointer(kind) && !types.IsInterface(kind) && p.info.Types[callee.X].Addressable() {
 		p.add(callee.X, "%s(&\x00)", p.simulated("Receiver"))
 	} else {
 		p.add(callee.X, "%s(\x00)", p.simulated("Receiver"))
@@ -162,8 +192,11 @@ func (p *planner) planValue(expression ast.Expr) {
 		return
 	}
 	label, isAlone := types.ExprString(expression), !p.hasCall(p.operationAround(expression), expression.End())
-	if kind := p.useOfMap(expression); kind != "" {
-		p.add(expression, "%s(\x00, %q, %q, %t)", p.simulated("Map"), kind, "the map "+label, isAlone)
+	if kind := p.useOfMap(expression); kind != "" && !p.writtenMaps[expression] {
+		p.add(expression, "%s(\x00, %q, %q, %s)", p.simulated("Map"), kind, "the map "+label, p.plainIf(isAlone))
+	}
+	if isAlone && p.isCopiedReceiver(expression) {
+		p.add(expression, "%s(\x00, %q)", p.simulated("Load"), "*"+label)
 	}
 	if !p.isLoaded(expression) || !p.sharing.isShared(expression) {
 		return
@@ -211,25 +244,37 @@ func (p *planner) useOfMap(expression ast.Expr) string {
 	return ""
 }
 
-// isLoaded says whether an expression's value is used, and not only its place. An array is mostly the latter.
+// isCopiedReceiver says whether an expression points to a struct that may change, and that a method gets a copy of.
+func (p *planner) isCopiedReceiver(expression ast.Expr) bool {
+	parent, _ := p.parentOf(len(p.parents))
+	selector, _ := parent.(*ast.SelectorExpr)
+	pointer, ok := p.info.TypeOf(expression).Underlying().(*types.Pointer)
+	return ok && takesValue(p.info.Selections[selector]) && p.sharing.mayChange(fieldsIn(pointer.Elem()))
+}
+
+// takesValue says whether a selector is a method of its operand's own type, with a value as its receiver.
+func takesValue(selected *types.Selection) bool {
+	return selected != nil && selected.Kind() == types.MethodVal && len(selected.Index()) == 1 && !takesPointer(selected)
+}
+
+// isLoaded says whether an expression's value is used, and not only its place.
 func (p *planner) isLoaded(expression ast.Expr) bool {
 	parent, _ := p.parentOf(len(p.parents))
-	if isArray(p.info.TypeOf(expression)) || isTarget(expression, parent) {
+	if isTarget(expression, parent) {
 		return false
 	}
+	kind := p.info.TypeOf(expression)
 	switch parent := parent.(type) {
 	case *ast.UnaryExpr:
 		return parent.Op != token.AND
 	case *ast.SelectorExpr:
-		kind, selected := p.info.TypeOf(expression), p.info.Selections[parent]
-		if _, isPointer := kind.Underlying().(*types.Pointer); isPointer || types.IsInterface(kind) {
-			return true
-		}
-		if selected == nil || selected.Kind() != types.MethodVal || len(selected.Index()) > 1 {
-			return false
-		}
-		_, takesPointer := selected.Obj().Type().(*types.Signature).Recv().Type().Underlying().(*types.Pointer)
-		return !takesPointer
+		return isPointer(kind) || types.IsInterface(kind) || takesValue(p.info.Selections[parent])
+	case *ast.IndexExpr, *ast.SliceExpr:
+		return !isArray(kind)
+	case *ast.CallExpr:
+		return !isArray(kind) || !p.info.Types[parent.Fun].IsBuiltin()
+	case *ast.RangeStmt:
+		return !isArray(kind) || isVariable(parent.Value)
 	}
 	return true
 }
@@ -270,15 +315,42 @@ func (p *planner) operationAround(expression ast.Expr) ast.Node {
 	}
 }
 
-// hasCall says whether a node calls a function or receives from a channel, at or after a position.
-func (p *planner) hasCall(node ast.Node, from token.Pos) (found bool) {
+// isRepeatable says whether an expression's original text can be evaluated a second time.
+func (p *planner) isRepeatable(expression ast.Expr) bool {
+	return !p.hasOperation(expression, token.NoPos, func(*ast.CallExpr) bool { return false })
+}
+
+// hasCall says whether anything in a node, at or after a position, may synchronize or change a variable.
+func (p *planner) hasCall(node ast.Node, from token.Pos) bool {
+	return p.hasOperation(node, from, p.isInert)
+}
+
+// isInert says whether a call only computes, or reads the clock.
+func (p *planner) isInert(call *ast.CallExpr) bool {
+	function, ok := p.info.Uses[calleeOf(call.Fun)].(*types.Func)
+	if !ok || function.Pkg() == nil {
+		return false
+	}
+	switch strings.TrimPrefix(function.Pkg().Path(), twins) {
+	case "math":
+		return true
+	case "time":
+		return clockReaders.MatchString(function.Name())
+	}
+	return function.Name() == "Now" && filepath.Base(p.positions.Position(function.Pos()).Filename) == "dsim.go"
+}
+
+var clockReaders = regexp.MustCompile(`^(Now|Since|Until|Add|Sub|Before|Equal|Unix\w*|\w*[sS]econds)$`)
+
+// hasOperation says whether a node calls a function or receives from a channel, at or after a position.
+func (p *planner) hasOperation(node ast.Node, from token.Pos, isIgnored func(*ast.CallExpr) bool) (found bool) {
 	ast.Inspect(node, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.FuncLit:
 			return false
 		case *ast.CallExpr:
 			callee := p.info.Types[node.Fun]
-			found = found || node.Pos() >= from && !callee.IsType() && !callee.IsBuiltin()
+			found = found || node.Pos() >= from && !callee.IsType() && !callee.IsBuiltin() && !isIgnored(node)
 		case *ast.UnaryExpr:
 			found = found || node.Pos() >= from && node.Op == token.ARROW
 		}
