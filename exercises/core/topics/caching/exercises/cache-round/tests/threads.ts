@@ -1,6 +1,7 @@
 /** The bonus step: calls on several threads. Every check holds for each order in which the calls may take effect. */
 import type { Grading, LearnerObject, Ref } from 'dsim/grading';
 import { cite } from '../../../../../shared-tests/patterns/evidence.ts';
+import { inBothOrders } from '../../../../../shared-tests/patterns/threads.ts';
 
 const TTL = 1_000;
 
@@ -11,18 +12,42 @@ function create(t: Grading, ...keys: readonly string[]): LearnerObject {
 }
 
 export function coalescesConcurrentMisses(t: Grading): void {
-  for (const isSlow of [true, false])
+  for (const [isSlow, hasExpired] of [
+    [true, false],
+    [false, false],
+    [false, true],
+  ])
     t.interleavings((t, concurrently) => {
       const cache = create(t);
+      if (hasExpired) {
+        cache.call('put', 'tea', 'tea v0');
+        t.advance(2 * TTL);
+      }
       let loads = 0;
       const load = (): Ref | string => (loads++, isSlow ? t.after(50, 'tea v1') : 'tea v1');
-      t.note(`The cache is empty, and a load ${isSlow ? 'takes 50 ms' : 'returns at once'}.`);
+      const scene = hasExpired ? 'The entry of tea has expired' : 'The cache is empty';
+      t.note(`${scene}, and a load ${isSlow ? 'takes 50 ms' : 'returns at once'}.`);
       const calls = concurrently(() => [1, 2].map(() => cache.start('getOrLoad', 'tea', t.callback(load))));
       const hint = 'Looking for a value, looking for a load and registering a new load have to be one atomic step.';
       for (const { value } of calls)
         t.expect.equal(value, 'tea v1', 'getOrLoad() didn’t return the loaded value.', { hint });
       t.expect.ok(loads === 1, `Two concurrent misses on one key caused ${loads} loads.`, { hint });
     });
+  inBothOrders(t, (t, race) => {
+    const cache = create(t);
+    const load = (): string => 'tea v1';
+    const failingLoad = (): Ref => t.failAtOnce('the database is down');
+    t.note('The cache is empty. One load fails at once, and the other one succeeds.');
+    race(
+      () => cache.start('getOrLoad', 'tea', t.callback(failingLoad)),
+      () => cache.start('getOrLoad', 'tea', t.callback(load)),
+    );
+    const later = cache.attempt('getOrLoad', 'tea', t.callback(load));
+    t.expect.ok(!later.error, 'The cache has kept the error of a load that has ended.', {
+      hint: 'Can a thread register a load after another thread has already removed it?',
+      evidence: [cite.failure(later.event?.end, 'should load again')],
+    });
+  });
 }
 
 export function writesDuringLoads(t: Grading): void {
@@ -84,14 +109,46 @@ export function evictsConcurrently(t: Grading): void {
       expectKeys(t, cache, ['c', 'd']);
     });
   t.interleavings((t, concurrently) => {
+    const cache = create(t, 'a', 'b');
+    t.note('The cache is full, with a and b.');
+    concurrently(() => [1, 2].map(() => cache.start('put', 'c', 'c v1'))).forEach(({ value }) => value);
+    expectKeys(t, cache, ['b', 'c']);
+  });
+  inBothOrders(t, (t, race) => {
+    const cache = create(t, 'a', 'b');
+    t.note('The cache is full, with a and b.');
+    race(
+      () => cache.start('get', 'a'),
+      () => cache.start('put', 'c', 'c v1'),
+    ).forEach(({ value }) => value);
+    expectKeys(t, cache, [typeof cache.call('get', 'a') === 'string' ? 'a' : 'b', 'c']);
+  });
+  for (const hasExpired of [true, false])
+    inBothOrders(t, (t, race) => {
+      const cache = create(t, 'a');
+      if (hasExpired) t.advance(2 * TTL);
+      t.note(hasExpired ? 'The entry of a has expired.' : 'The cache holds a.');
+      race(
+        () => cache.start('get', 'a'),
+        () => cache.start('put', 'a', 'a v2'),
+      ).forEach(({ value }) => value);
+      const later = cache.attempt('get', 'a');
+      t.expect.equal(later.value, 'a v2', 'The cache has lost a value that was just put.', {
+        hint: 'Between reading an entry and removing or moving it, can another thread replace it?',
+        evidence: [cite.failure(later.event?.end, 'should be the new value')],
+      });
+    });
+  inBothOrders(t, (t, race) => {
     const cache = create(t, 'a');
-    t.advance(2 * TTL);
-    t.note('The entry of a has expired.');
-    concurrently(() => [cache.start('get', 'a'), cache.start('put', 'a', 'a v2')]).forEach(({ value }) => value);
+    t.note('The cache holds a.');
+    race(
+      () => cache.start('get', 'a'),
+      () => cache.start('invalidate', 'a'),
+    ).forEach(({ value }) => value);
     const later = cache.attempt('get', 'a');
-    t.expect.equal(later.value, 'a v2', 'The cache has lost a value that was just put.', {
-      hint: 'Between seeing that an entry has expired and removing it, can another thread replace it?',
-      evidence: [cite.failure(later.event?.end, 'should be a hit')],
+    t.expect.ok(typeof later.value !== 'string', 'The cache has a stale value after invalidate() has returned.', {
+      hint: 'Between reading an entry and moving it, can another thread remove it?',
+      evidence: [cite.failure(later.event?.end, 'stale')],
     });
   });
 }

@@ -48,10 +48,11 @@ export class CardNetwork {
     this.service = this.open();
   }
 
-  /** Crashes the service and restarts it. */
-  crash(): void {
+  /** Crashes the service, and restarts it after this many milliseconds. */
+  crash(downtime = 0): void {
     this.ledger.crashes.push(this.t.now);
     this.t.crash();
+    if (downtime > 0) this.t.advance(downtime);
     this.service = this.open();
   }
 

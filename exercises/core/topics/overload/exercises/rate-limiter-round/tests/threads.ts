@@ -43,6 +43,17 @@ export function limitsConcurrentRequests(t: Grading): void {
       expectAtLimit(t, limiter, 'ann', ATOMIC);
     });
   t.interleavings((t, concurrently) => {
+    const limiter = create(t, 2);
+    for (let request = 0; request < 2; request++) {
+      limiter.call('allow', 'ann');
+      t.advance(0.6 * WINDOW);
+    }
+    t.note("Ann's limit is 2. One of her 2 requests has just left the window.");
+    const calls = concurrently(() => [limiter.start('allow', 'ann'), limiter.start('allow', 'ann')]);
+    expectAllowed(t, calls, 1, ATOMIC);
+    expectAtLimit(t, limiter, 'ann', ATOMIC);
+  });
+  t.interleavings((t, concurrently) => {
     const limiter = create(t, 1);
     t.note('Ann and Bob are new clients, and each has a limit of 1.');
     const calls = concurrently(() => [limiter.start('allow', 'ann'), limiter.start('allow', 'bob')]);
@@ -69,19 +80,25 @@ export function evictsConcurrently(t: Grading): void {
       });
   // An eviction that runs once a window is due during the pause.
   for (const windows of [1, 2, 3])
-    t.interleavings((t, concurrently) => {
-      const limiter = create(t, 1);
-      if (windows > 1) limiter.call('allow', 'ann');
-      t.advance(windows * WINDOW - 5);
-      t.note(`Each client has a limit of 1. Ann ${windows > 1 ? 'made her last request at 0 ms' : 'is a new client'}.`);
-      const start = (): Call[] => {
-        const first = limiter.start('allow', 'ann');
-        t.advance(7);
-        return [first, limiter.start('allow', 'bob')];
-      };
-      expectAllowed(t, concurrently(start, { pause: 10 }), 2, EVICTION);
-      expectAtLimit(t, limiter, 'ann', EVICTION);
-    });
+    for (const [early, late] of [
+      ['ann', 'bob'],
+      ['bob', 'ann'],
+    ])
+      t.interleavings((t, concurrently) => {
+        const limiter = create(t, 1);
+        if (windows > 1) limiter.call('allow', 'ann');
+        t.advance(windows * WINDOW - 5);
+        t.note(
+          `Each client has a limit of 1. Ann ${windows > 1 ? 'made her last request at 0 ms' : 'is a new client'}.`,
+        );
+        const start = (): Call[] => {
+          const first = limiter.start('allow', early);
+          t.advance(7);
+          return [first, limiter.start('allow', late)];
+        };
+        expectAllowed(t, concurrently(start, { pause: 10 }), 2, EVICTION);
+        expectAtLimit(t, limiter, 'ann', EVICTION);
+      });
 }
 
 export function fallsBackConcurrently(t: Grading): void {
