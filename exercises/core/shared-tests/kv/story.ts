@@ -317,5 +317,7 @@ export function storm(
   }
   story.heal();
   story.restart(...down);
-  story.finish(...keys);
+  // `finish` would play the storm twice. The client that ends last reads after every write has been confirmed.
+  for (const client of CLIENTS) story.ask(client, ...keys.map(get));
+  story.wait(...CLIENTS);
 }

@@ -85,6 +85,15 @@ export function settlesBetween(t: Grading, from: number, deadline: number): Chec
   };
 }
 
+/** Whether every server is in the leader's term, and has committed the leader's whole log. */
+export function hasSettled({ up, trace }: Moment): boolean {
+  const leader = latestLeader(up);
+  return (
+    up.length === trace.servers &&
+    up.every(({ term, commitIndex }) => term === leader?.term && commitIndex === leader.log.length)
+  );
+}
+
 /** Checks that at the deadline, every server that is up has committed exactly these commands. */
 export function allCommittedBy(t: Grading, deadline: number, commands: readonly string[]): Check {
   let isOver = false;

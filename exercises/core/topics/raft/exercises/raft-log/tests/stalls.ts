@@ -15,7 +15,7 @@ export function latestLeader(up: readonly Server[]): Server | undefined {
 
 export function explainStall(up: readonly Server[], trace: Trace): Finding {
   const leader = latestLeader(up);
-  const disruption = explainSilence(trace) ?? explainEarlyElection(leader, trace);
+  const disruption = explainSilence(trace) ?? explainEarlyElection(leader, trace) ?? explainIdleRestart(up, trace);
   if (disruption) return disruption;
   if (!leader || up.filter(({ term }) => term > leader.term).length > 1)
     return {
@@ -97,6 +97,18 @@ export function explainStall(up: readonly Server[], trace: Trace): Finding {
     seen: `${seen} It has the entries, and last got ${sayMessage(last!)}.`,
     hint: followerCommitHint(last!, commitIndex),
     clues: [sends(last, 'its latest message'), stuck],
+  };
+}
+
+/** Explains a cluster whose servers have all restarted, and have sent nothing since. */
+function explainIdleRestart(up: readonly Server[], trace: Trace): Finding | undefined {
+  const isIdle = ({ node }: Server): boolean =>
+    trace.of(node).findLast(({ cause, sent }) => cause === 'restart' || sent.length > 0)?.sent.length === 0;
+  if (!up[0] || !up.every(isIdle)) return undefined;
+  return {
+    seen: 'No server has sent a message since its restart.',
+    hint: 'Timers are lost in a crash. Does onRestart() set the election timer, and does that timer start an election?',
+    clues: [becomes(trace, up[0], 'sends nothing afterward', 'failure')],
   };
 }
 

@@ -28,11 +28,18 @@ export function storm(
     for (let at = BEGIN; at < until; at += mean * (0.2 + 1.6 * random.next())) faults.push(...fault(at));
   };
   repeat(crashes, (at) => restart(random.integer(servers), at, at + 0.1 + random.integer(3) * 40));
+  let majority = nodes;
   repeat(partitions, (at) => {
-    const side = nodes.filter(() => random.chance(0.5));
+    // Only the majority can have a leader that commits. Drawing the next minority from it cuts that leader off most
+    // often, and makes the next leader depend on the servers that have fallen behind.
+    const candidates = [...majority];
+    const minority = nodes
+      .slice(0, Math.floor(servers / 2))
+      .flatMap(() => candidates.splice(random.integer(candidates.length), 1));
+    majority = nodes.filter((node) => !minority.includes(node));
     return [
       { at, kind: 'heal' },
-      { at, kind: 'partition', groups: [side, nodes.filter((node) => !side.includes(node))] },
+      { at, kind: 'partition', groups: [minority, majority] },
     ];
   });
   return { servers, until, faults };
