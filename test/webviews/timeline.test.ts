@@ -140,6 +140,18 @@ faults: crash with retry`;
     assert.ok(isInSight);
   });
 
+  it('scrolls a band’s value away with its last step, so that it never covers the next value', async () => {
+    const { page } = await show(examineTask(BROKEN));
+    await page.getByRole('button', { name: /^Show all/u }).click();
+    const [first, second] = await page.locator('.timeline-frame').evaluate((frame) => {
+      frame.style.height = '80px';
+      frame.scrollTop = frame.scrollHeight;
+      const cells = frame.querySelector('.timeline-band').querySelectorAll('.timeline-cell');
+      return Array.from(cells, (cell) => cell.getBoundingClientRect().toJSON());
+    });
+    assert.ok(first.bottom <= second.top, `The first value ends at ${first.bottom}, below ${second.top}.`);
+  });
+
   it('is stepped through by keyboard, and tells a screen reader what each step changes', async () => {
     const { page, steps, press } = await show(examineTask(BROKEN));
     await page.getByRole('group', { name: 'Counterexample' }).focus();

@@ -71,17 +71,19 @@ export function BandStrip({ column, last, top, ...props }: StripProps) {
       {changes.map(
         (change, row) =>
           isNews(change) && (
-            <div
-              key={`value ${row}`}
-              class="timeline-cell"
-              data-color={colorAt(
-                props,
-                starts.findLast((start) => start <= row)!,
-              )}
-              data-later={row > last || undefined}
-              style={{ top: `${top}px`, gridColumn: column, gridRow: `${row + 1} / ${endOfCell(row) + 1}` }}
-            >
-              <Change {...change} />
+            // Chromium lets a sticky grid item leave its rows, so the cell gets a parent that fills them.
+            <div key={`value ${row}`} style={{ gridColumn: column, gridRow: `${row + 1} / ${endOfCell(row) + 1}` }}>
+              <div
+                class="timeline-cell"
+                data-color={colorAt(
+                  props,
+                  starts.findLast((start) => start <= row)!,
+                )}
+                data-later={row > last || undefined}
+                style={{ top: `${top}px` }}
+              >
+                <Change {...change} />
+              </div>
             </div>
           ),
       )}
