@@ -5,10 +5,27 @@ import { runQuietly } from './run.ts';
 const WITH_PALETTE =
   'split[all][some];[some]palettegen=reserve_transparent=0[colors];[all][colors]paletteuse=dither=none:diff_mode=rectangle';
 
-/** @param input arguments that specify the input */
-export async function encode(input: readonly string[], output: string, options: readonly string[] = []): Promise<void> {
+/**
+ * @param input arguments that specify the input
+ * @param filters to apply before the palette is chosen
+ */
+export async function encode(
+  input: readonly string[],
+  output: string,
+  options: readonly string[] = [],
+  filters: readonly string[] = [],
+): Promise<void> {
   try {
-    await runQuietly('ffmpeg', ['-y', '-v', 'error', ...input, '-vf', WITH_PALETTE, ...options, output]);
+    await runQuietly('ffmpeg', [
+      '-y',
+      '-v',
+      'error',
+      ...input,
+      '-vf',
+      [...filters, WITH_PALETTE].join(),
+      ...options,
+      output,
+    ]);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
     throw new Error('There is no ffmpeg on the PATH. Install it, on Debian with `sudo apt-get install ffmpeg`.');

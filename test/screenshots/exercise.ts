@@ -15,20 +15,16 @@ const FOLDER = 'exercises/core/topics/raft/exercises/raft-election';
 /** A window that ends with the failure's picture, before the heading of the first test. */
 const UP_TO_FAILURE = { ...LAPTOP, height: 784 };
 
-/** Opens the faulty code, and returns the exercise's page beside it. */
-async function openFaultyElection(workbench: Workbench): Promise<Frame> {
+export function readElection(file: string): Promise<string> {
+  return readFile(inProject(FOLDER, file), 'utf8');
+}
+
+/** Opens the exercise with this code as the learner's, and returns its page. */
+export async function openElection(workbench: Workbench, code: string): Promise<Frame> {
   const { page } = workbench;
-  const read = (file: string) => readFile(inProject(FOLDER, file), 'utf8');
-  const files = withPatch(
-    [{ path: 'index.ts', text: await read('solution/index.ts') }],
-    await read('mutants/vote-sent-before-sync.patch'),
-    `${FOLDER}/solution`,
-  );
   const copy = path.join(workbench.workspace!, 'exercises/raft-election');
-  await page.setViewportSize(UP_TO_FAILURE);
-  await closeSideBar(workbench);
   await mkdir(copy, { recursive: true });
-  for (const file of files) await writeFile(path.join(copy, file.path), withSaveAfterAnswer(file.text));
+  await writeFile(path.join(copy, 'index.ts'), code);
   await choose(workbench, 'Start Exercise from Starter Code', EXERCISE);
   await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Keep My Files' }).click();
   await page.locator('.editor-instance .view-line').first().waitFor();
@@ -41,15 +37,9 @@ function withSaveAfterAnswer(code: string): string {
   return code.replace(save, '').replace(/\n {2}async #answer\(.*?\n {2}\}\n/s, (answer) => answer + save);
 }
 
-async function runFailingTests(exercise: Frame): Promise<void> {
-  await exercise.getByRole('button', { name: 'Run Tests' }).click();
+export async function waitForFailure(exercise: Frame): Promise<void> {
   await exercise.getByRole('button', { name: 'Step Through This Run' }).waitFor();
   await exercise.locator('.exercise-running').waitFor({ state: 'detached' });
-  // This failure names no method, so only a click marks the line that sends the vote too early.
-  await exercise
-    .getByText(/^first vote/)
-    .first()
-    .click({ force: true });
 }
 
 async function openFailingRun(workbench: Workbench, exercise: Frame): Promise<Frame> {
@@ -58,8 +48,21 @@ async function openFailingRun(workbench: Workbench, exercise: Frame): Promise<Fr
 }
 
 export async function showFailingExercise(workbench: Workbench): Promise<Frame> {
-  const exercise = await openFaultyElection(workbench);
-  await runFailingTests(exercise);
+  const [faulty] = withPatch(
+    [{ path: 'index.ts', text: await readElection('solution/index.ts') }],
+    await readElection('mutants/vote-sent-before-sync.patch'),
+    `${FOLDER}/solution`,
+  );
+  await workbench.page.setViewportSize(UP_TO_FAILURE);
+  await closeSideBar(workbench);
+  const exercise = await openElection(workbench, withSaveAfterAnswer(faulty!.text));
+  await exercise.getByRole('button', { name: 'Run Tests' }).click();
+  await waitForFailure(exercise);
+  // This failure names no method, so only a click marks the line that sends the vote too early.
+  await exercise
+    .getByText(/^first vote/)
+    .first()
+    .click({ force: true });
   return exercise;
 }
 

@@ -7,6 +7,7 @@ export interface RecordedFrame {
 }
 
 const MOTION_FRAME_MS = 90;
+const AIMING_MS = 500;
 const TYPING_FRAME_MS = 220;
 /** The share of its way that the pointer has covered in each frame. */
 const EASING = [0.3, 0.75, 1];
@@ -22,17 +23,22 @@ export class Recorder {
   readonly frames: RecordedFrame[] = [];
   readonly #page: Page;
   readonly #session: Promise<CDPSession>;
+  #pointer: { readonly x: number; readonly y: number };
 
   constructor(page: Page) {
     this.#page = page;
     this.#session = page.context().newCDPSession(page);
+    const { width, height } = page.viewportSize()!;
+    this.#pointer = { x: width / 2, y: height / 2 };
   }
 
-  /** Adds a frame with the window as it is. */
+  /** Adds a frame once the window has stopped changing. */
   async hold(milliseconds: number): Promise<void> {
-    // Playwright's own screenshot first prepares every frame of the window, which a recording can't afford each time.
-    const { data } = await (await this.#session).send('Page.captureScreenshot', { optimizeForSpeed: true });
-    this.frames.push({ png: Buffer.from(data, 'base64'), milliseconds });
+    // In the corner, the mouse doesn't open a hover.
+    await this.#page.mouse.move(0, 0);
+    let png = await this.#capture();
+    for (let last: Buffer | undefined; !last?.equals(png); png = await this.#capture()) last = png;
+    this.frames.push({ png, milliseconds });
   }
 
   /** Makes the window as it is the first frame, which a visitor sees before the recording moves. */
@@ -51,24 +57,30 @@ export class Recorder {
   async type(box: Locator, text: string): Promise<void> {
     for (const words of text.matchAll(/\S+(?: \S+)?/g)) {
       await box.fill(text.slice(0, words.index + words[0].length));
-      await this.hold(TYPING_FRAME_MS);
+      this.frames.push({ png: await this.#capture(), milliseconds: TYPING_FRAME_MS });
     }
   }
 
-  /** Moves the pointer from the middle of the window to a button, and clicks that. */
+  /** Moves the pointer from its last click to a button, and clicks that. */
   async click(button: Locator): Promise<void> {
+    await button.scrollIntoViewIfNeeded();
     const { x, y, width, height } = (await button.boundingBox())!;
-    const viewport = this.#page.viewportSize()!;
+    const from = this.#pointer;
+    this.#pointer = { x: x + width / 2, y: y + height / 2 };
     for (const share of EASING) {
-      const left = (viewport.width / 2) * (1 - share) + (x + width / 2) * share;
-      const top = (viewport.height / 2) * (1 - share) + (y + height / 2) * share;
+      const left = from.x + (this.#pointer.x - from.x) * share;
+      const top = from.y + (this.#pointer.y - from.y) * share;
       await this.#overlay('pointer', `${POINTER_STYLE}; left: ${left}px; top: ${top}px`);
-      await this.hold(share === 1 ? 500 : MOTION_FRAME_MS);
+      this.frames.push({ png: await this.#capture(), milliseconds: share === 1 ? AIMING_MS : MOTION_FRAME_MS });
     }
     await this.#overlay('pointer', 'display: none');
     await button.click();
-    // In the corner, the mouse doesn't open a hover.
-    await this.#page.mouse.move(0, 0);
+  }
+
+  async #capture(): Promise<Buffer> {
+    // Playwright's own screenshot first prepares every frame of the window, which a recording can't afford each time.
+    const { data } = await (await this.#session).send('Page.captureScreenshot', { optimizeForSpeed: true });
+    return Buffer.from(data, 'base64');
   }
 
   async #overlay(name: string, style: string, text = ''): Promise<void> {

@@ -46,9 +46,14 @@ function useInter(): void {
 
 /**
  * Switches the window's theme. An open window applies the theme in its settings. A window that is just opening may not.
+ * @param more settings to apply along with it
  */
-export async function wear({ page, server }: Workbench, theme: ThemeName): Promise<void> {
-  await server.configure({ ...settings, 'workbench.colorTheme': themes[theme].id });
+export async function wear(
+  { page, server }: Workbench,
+  theme: ThemeName,
+  more: Readonly<Record<string, unknown>> = {},
+): Promise<void> {
+  await server.configure({ ...settings, ...more, 'workbench.colorTheme': themes[theme].id });
   await page.locator(`.monaco-workbench${themes[theme].shownBy}`).waitFor();
 }
 
