@@ -12,7 +12,7 @@ import { LAPTOP } from './window.ts';
 const EXERCISE = 'Raft: leader election';
 const FOLDER = 'exercises/core/topics/raft/exercises/raft-election';
 
-/** A window that ends with the failure's picture, before the heading of the first test. */
+/** A window that ends just below the failure's picture. */
 const UP_TO_FAILURE = { ...LAPTOP, height: 784 };
 
 export function readElection(file: string): Promise<string> {
