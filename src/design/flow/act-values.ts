@@ -30,6 +30,9 @@ export function slotsOf({ access: { table, key, found = [] } }: Act, { runnable 
   return table.isKeyspace ? [runnable.program.slots.at(table.index, [key!])] : found.map(({ slot }) => slot);
 }
 
+export const sharesSlot = (one: Act, other: Act, run: Run): boolean =>
+  slotsOf(one, run).some((slot) => slotsOf(other, run).includes(slot));
+
 export function writtenBy(act: Act, run: Run): readonly Written[] {
   const { kind, table, key, statement, found = [] } = act.access;
   const { program } = run.runnable;

@@ -1,6 +1,6 @@
 /** Explains a failure by the steps of its run. Each sentence says what the run has recorded. */
 import { asCode, listed } from '#shared/util/text.ts';
-import { slotsOf, tellAct, tellWritten, writtenBy } from './act-values.ts';
+import { sharesSlot, slotsOf, tellAct, tellWritten, writtenBy } from './act-values.ts';
 import { actsIn, isSameTask, wordsOf, type Act } from './acts.ts';
 import {
   answerOf,
@@ -269,10 +269,10 @@ function unknownCommit(run: Run): Blame | undefined {
   const next = acts.find(
     ({ event, actor, isWrite }) => isWrite && actor.id === commit.actor.id && events.indexOf(event) > lost,
   );
-  const answer = events.find((event) => event.kind === 'answer' && event.actor.id === commit.actor.id);
+  const answer = answerOf(commit.actor, run);
   const known = say`${owned('commit', commit.actor, run)}${commit} has taken effect although a failover loses its reply`;
   if (next) return blame(say`${known}, but the ${nounFor(next)}${next} still follows`, next, commit);
-  if (answer?.kind !== 'answer' || answer.status < 400) return undefined;
+  if (!answer || answer.status < 400) return undefined;
   return blame(say`${known}, but the request ends with a ${answer.status}${answer}`, answer, commit);
 }
 
@@ -350,7 +350,7 @@ function olderMessage(run: Run): Blame | undefined {
   if (acts.some(({ actor, object, isWrite }) => actor.id === last.actor.id && object === last.object && !isWrite))
     return undefined;
   const newer = writes.findLast((act) => act.event.step === last.event.step && positionOf(act) > positionOf(last));
-  if (!newer || !slotsOf(newer, run).some((slot) => slotsOf(last, run).includes(slot))) return undefined;
+  if (!newer || !sharesSlot(newer, last, run)) return undefined;
   return {
     ...blame(
       say`${who(newer, run)} ${tellAct(newer, run)} for the newer message${newer}, and then ${tellAct(last, run)} for the older one${last}`,
@@ -604,10 +604,9 @@ function uncommittedWrite(run: Run): Blame | undefined {
 }
 
 function idleWrite(run: Run): Blame | undefined {
-  const { events, acts } = run;
-  for (const act of acts.filter(({ access }) => access.kind !== 'select' && access.rows === 0)) {
-    const answer = events.find((event) => event.kind === 'answer' && event.actor.id === act.actor.id);
-    if (answer?.kind === 'answer' && act.event.step.line !== undefined)
+  for (const act of run.acts.filter(({ access }) => access.kind !== 'select' && access.rows === 0)) {
+    const answer = answerOf(act.actor, run);
+    if (answer && act.event.step.line !== undefined)
       return blame(say`${mention(act, run)} changes no row, and the request ends with a ${answer.status}`, act);
   }
   return undefined;
@@ -615,11 +614,11 @@ function idleWrite(run: Run): Blame | undefined {
 
 /** A request fails with its call, and leaves behind what it has done. */
 function failedCall(run: Run): Blame | undefined {
-  const { events, acts } = run;
+  const { acts } = run;
   const call = acts.findLast(({ event }) => event.fault === 'decline' || event.variant === 'no response');
-  const answer = events.find((event) => event.kind === 'answer' && event.actor.id === call?.actor.id);
+  const answer = call && answerOf(call.actor, run);
   const own = acts.filter(({ isWrite, actor }) => isWrite && actor.id === call?.actor.id);
-  if (!call || answer?.kind !== 'answer' || answer.status < 400 || own.at(-1) !== call) return undefined;
+  if (!answer || answer.status < 400 || own.at(-1) !== call) return undefined;
   const left = call.event.fault === 'decline' ? own.at(-2) : call;
   const words =
     left && say`the request ends with a ${answer.status}${answer}, but nothing undoes ${mention(left, run)}`;

@@ -1,6 +1,6 @@
 /** The causes of failures in which two attempts get in each other's way. */
 import { asCode } from '#shared/util/text.ts';
-import { slotsOf, tellAct, tellWritten, writtenBy } from './act-values.ts';
+import { sharesSlot, tellAct, tellWritten, writtenBy } from './act-values.ts';
 import { isSameTask, wordsOf, type Act } from './acts.ts';
 import {
   answerOf,
@@ -16,7 +16,7 @@ import {
   type RootCause,
   type Run,
 } from './blame.ts';
-import type { FlowActor, FlowEvent, StepEvent } from './engine/events.ts';
+import type { FlowActor, FlowEvent, StepEvent, StoreAccess } from './engine/events.ts';
 import { within } from './engine/liveness.ts';
 import { ROWS } from './engine/program.ts';
 import { findPaused, tellFaultClause } from './faults.ts';
@@ -25,13 +25,13 @@ import type { Runnable } from './runnable.ts';
 
 const conflict = (one: Act, other: Act): boolean => one.object === other.object && (one.isWrite || other.isWrite);
 
-const sharesSlot = (one: Act, other: Act, run: Run): boolean =>
-  slotsOf(one, run).some((slot) => slotsOf(other, run).includes(slot));
-
 function isDeliveryOf({ access, actor }: Act, act: Act, { program }: Runnable): boolean {
   const { trigger } = program.operations[act.actor.operation]!;
   return trigger.kind === 'message' && trigger.queue === access.key && act.actor.request === actor.request;
 }
+
+const isClaim = ({ kind, command, options }: StoreAccess): boolean =>
+  kind !== 'select' && (command === 'setnx' || ((command === 'set' || command === 'hset') && options!.includes('nx')));
 
 /** The lock that a step takes: a named one, or a Redis key that it sets only if it's free. */
 function lockTakenBy(event: FlowEvent, { events }: Run): string | number | undefined {
@@ -39,12 +39,7 @@ function lockTakenBy(event: FlowEvent, { events }: Run): string | number | undef
   const locksAfter = (each: FlowEvent | undefined) =>
     each?.after!.attempts.find(({ id }) => id === event.actor.id)?.locks.map(({ name }) => name) ?? [];
   const held = locksAfter(events[events.indexOf(event) - 1]);
-  const isExclusive = /nx\b/iu.test(event.step.text);
-  return (
-    locksAfter(event).find((name) => !held.includes(name)) ??
-    event.accesses.find(({ table, kind, rows }) => isExclusive && table?.isKeyspace && kind !== 'select' && rows > 0)
-      ?.key
-  );
+  return locksAfter(event).find((name) => !held.includes(name)) ?? event.accesses.find(isClaim)?.key;
 }
 
 const unfenced = (late: Act): RootCause => ({

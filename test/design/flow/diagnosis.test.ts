@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { examineFlows } from '#design/flow/examine.ts';
 
 function diagnose(flow: string) {
-  const drawing = 'flowchart LR\n  users[Users] --> api[API] --> db[(PostgreSQL)]\n  api --> kv[(DynamoDB)]';
+  const drawing =
+    'flowchart LR\n  users[Users] --> api[API] --> db[(PostgreSQL)]\n  api --> kv[(DynamoDB)]\n  api --> cache[(Redis)]';
   const lines = ['flow', ...flow.split('\n').map((line) => `  ${line}`), 'end flow'];
   const [{ report }] = examineFlows([drawing, ...lines.map((line) => `  %% ${line}`)].join('\n'));
   return report.failure?.diagnosis ?? assert.fail(report.summary);
@@ -57,13 +58,29 @@ finally: count(a) = count(b)`;
     );
   });
 
+  it('takes a Redis command for a lock by what it does, and not by its spelling', () => {
+    const increment = '  select n from item where id = 1\n  update item set n = :n + 1 where id = 1';
+    const blamesLock = (command: string) =>
+      diagnose(`table item (id primary key, n) in db
+insert into item values (1, 0)
+sell x1:
+  ${command}
+${increment}
+restock x1:
+${increment}
+faults: race
+finally: item.n = 2`).cause.startsWith("Restock doesn't take the lock that Sell takes");
+    const commands = ['SET busy 1 NX', 'SET busy 1 if not exists', 'SET lynx 1', 'INCR hits; EXPIRE hits 60 NX'];
+    assert.deepEqual(commands.map(blamesLock), [true, true, false, false]);
+  });
+
   it('points at a condition whose failure nothing handles', () => {
     const flowWith = (handler: string) => `table a (id primary key) in kv
 save x2:
   PutItem a {id: 1} if attribute_not_exists(id)${handler}
 faults: race
 finally: succeeded(save) = 2`;
-    assert.equal(diagnose(flowWith('')).slip.line, 6);
+    assert.equal(diagnose(flowWith('')).slip.line, 7);
     assert.equal(diagnose(flowWith('\n  if failed return 409')).slip, undefined);
   });
 });

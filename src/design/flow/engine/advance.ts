@@ -202,6 +202,7 @@ class Turn extends Evaluator {
       key: String(operands[0]),
       rows: 1,
       command: call.command.name,
+      options: call.command.options,
       outputs: [reply],
     });
     return reply;

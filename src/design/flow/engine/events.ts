@@ -48,6 +48,7 @@ export interface StoreAccess {
   /** The rows that a statement has found, or as it has written them. */
   readonly found?: readonly { readonly slot: number; readonly row: StoredRow }[];
   readonly command?: RedisCommandName;
+  readonly options?: readonly string[];
   /** The values that a statement has returned, or a command's reply. */
   readonly outputs?: readonly FlowValue[];
   /** Whether a write still needs a commit. */
