@@ -103,6 +103,8 @@ export function withoutStatusTest(text: string, result: string | undefined): str
 function withoutErrorCodes(text: string, variables: ReadonlySet<string>, isMySql: boolean): string {
   return text.replace(CODE_TEST, (test, not: string, code: string) => {
     if (variables.has(/^[\w.]+/.exec(test)![0])) return test;
+    // MySQL reports a deadlock with the SQLSTATE of a serialization failure.
+    if (isMySql && code === '40001' && test.includes('.sqlstate')) return `(_error ${not}= 'deadlock')`;
     if (CODES.has(code) && (isMySql ? /^\d/ : /^ER_/).test(code))
       throw new UserError(
         `"${code}" is ${isMySql ? "PostgreSQL's" : "MySQL's"} error code, so this test is never true here.`,
