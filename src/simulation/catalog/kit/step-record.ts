@@ -41,12 +41,17 @@ export class StepRecord<Message extends { readonly type: string }, Note extends 
     return (this.trace.notesUntil(this.step) as readonly Noted<Note>[]).filter(({ event }) => event < this.event.id);
   }
 
-  /** Those of the nodes that a partition keeps from the event's node by now. */
+  /** Those of the nodes whose messages have had no way to the event's node since a partition. */
   listPartedFrom(nodes: readonly NodeId[]): NodeId[] {
-    const latest = this.trace.inputsUntil(this.step).findLast(({ kind }) => kind === 'partition' || kind === 'heal');
+    const inputs = this.trace.inputsUntil(this.step);
+    const latest = inputs.findLast(({ kind }) => kind === 'partition' || kind === 'heal');
     if (latest?.kind !== 'partition') return [];
     const side = (latest.payload as readonly (readonly NodeId[])[]).find((group) => group.includes(this.event.node!));
-    return nodes.filter((node) => node !== this.event.node && !side?.includes(node));
+    const mended = inputs
+      .filter(({ kind, id }) => kind === 'mend' && id > latest.id)
+      .map(({ payload }) => payload as { readonly from: NodeId; readonly to: NodeId })
+      .flatMap(({ from, to }) => (to === this.event.node ? from : []));
+    return nodes.filter((node) => node !== this.event.node && !side?.includes(node) && !mended.includes(node));
   }
 
   hasNoted(name: Note['note']): boolean {

@@ -21,6 +21,13 @@ describe('the sentence off the prepared path', () => {
     assert.match(now.rule, /promise arrived before the partition, and still counts/);
   });
 
+  it('doesn’t say that of a promise that came over a mended link', async () => {
+    const played = play(`system paxos { latency-min 10ms, latency-max 10ms } until 200ms view cluster
+      at 100ms { crash a1 partition a2 from the rest mend a2 to p1 mend p1 to a2 p1 does "x" }`);
+    const [{ now }] = await played.read(played.noted('proposes')[0].at);
+    assert.match(now.rule, /^A majority has promised/);
+  });
+
   it('says why a participant that had aborted is back at its yes vote', async () => {
     const sentences = await sentencesOf(
       `system two-phase-commit { participants 2 } until 2s view cluster
@@ -29,5 +36,15 @@ describe('the sentence off the prepared path', () => {
       1_500_000,
     );
     for (const sentence of sentences) assert.match(sentence, /had aborted T1, but an abort record isn’t forced/);
+  });
+
+  it('doesn’t say that of a participant whose vote never reached its disk', async () => {
+    const [sentence] = await sentencesOf(
+      `system two-phase-commit { participants 2, flaw votes-before-its-prepare-record-is-forced } until 2s view cluster
+       at 100ms { p2 does "T1" c does "T1" } at 1s { crash p1 }`,
+      1_000_000,
+    );
+    assert.match(sentence, /p1/);
+    assert.doesNotMatch(sentence, /has the yes vote/);
   });
 });
