@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { examineTask } from '#design/flow/examine.ts';
 import { CHECK_THEN_WRITE } from '../design/flow/flows.ts';
 import { eventually } from './panels.ts';
 import { boardOpener } from './whiteboard/board.ts';
@@ -55,6 +56,23 @@ describe('the flow on the whiteboard', () => {
     await page.locator('[data-playing]', { hasText: 'select holder' }).waitFor();
     assert.ok(all > 2, 'the whole counterexample shows before it is played');
     assert.equal(await rows.count(), 1);
+  });
+
+  it('opens another counterexample on its key steps, wherever the last one was left', async () => {
+    const first = withFlow(...CHECK_THEN_WRITE.split('\n'));
+    const { page, button } = await show(first);
+    await button('Next step').waitFor();
+    const draw = (text) =>
+      page.evaluate((run) => {
+        const { h, render } = globalThis.panelModules.preact;
+        if (!globalThis.holder) document.body.replaceChildren((globalThis.holder = document.createElement('div')));
+        render(h(globalThis.TimelinePlayer, { run, label: 'Run' }), globalThis.holder);
+      }, examineTask(text).failure);
+    await draw(first);
+    await button('Next step').click();
+    await page.locator('.timeline [aria-current]').waitFor();
+    await draw(first.replace('%% end flow', '%% return 201\n  %% end flow'));
+    assert.equal(await page.locator('.timeline [aria-current]').count(), 0);
   });
 
   it("scrolls to a counterexample's last step, however little room it has", async () => {

@@ -26,7 +26,12 @@ interface PlayerProps {
   readonly action?: ComponentChildren;
 }
 
-export function Player({ run: { story, gist, before }, label, caption = '', hidesCause, onStep, action }: PlayerProps) {
+/** Another run opens like the first, wherever the reader has left the last one. */
+export function Player(props: PlayerProps) {
+  return <RunPlayer key={JSON.stringify(props.run.story.rows)} {...props} />;
+}
+
+function RunPlayer({ run: { story, gist, before }, label, caption = '', hidesCause, onStep, action }: PlayerProps) {
   const [isBefore, setBefore] = useState(false);
   const [isWhole, setWhole] = useState(false);
   const [isRevealed, setRevealed] = useState(false);
