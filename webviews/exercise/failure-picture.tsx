@@ -32,7 +32,7 @@ export function Picture({ panel, picture, title }: PictureProps) {
       class="failure-picture"
       style={{ '--time-letters': String(Math.max(0, ...times.map((time) => time?.length ?? 0))) }}
     >
-      <ScrollingSequence view={view} label={title} overlayOf={overlayOf} rowGap={5} />
+      <ScrollingSequence view={view} label={title} overlayOf={overlayOf} />
     </div>
   );
 }
