@@ -24,6 +24,7 @@ const NEED_A_COMPUTER = [
   'src/hosts/vscode/course/pack-folders.ts',
   'src/hosts/vscode/exercises/serve.ts',
   'src/hosts/vscode/panels/run-files/save-page.ts',
+  'src/hosts/vscode/testing/step-filter.ts',
   'src/hosts/vscode/testing/terminal.ts',
   'src/hosts/vscode/toolchain-settings.ts',
 ];

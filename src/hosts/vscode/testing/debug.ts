@@ -1,6 +1,8 @@
 /** Attaches a debugger of VS Code to the process with the learner's code. */
 import path from 'node:path';
 import type * as vscode from 'vscode';
+import type { Language } from '#course/grader/languages/language.ts';
+import type { DebugAddress } from '#course/grader/verdict.ts';
 import { messageOf } from '#shared/contract/messaging/errors.ts';
 import { isInside } from '#shared/os/same-file.ts';
 import { UserError } from '#shared/util/user-error.ts';
@@ -49,24 +51,41 @@ export function createDebugSetup(vscode: VsCode, log: vscode.LogOutputChannel, f
       inBackground(vscode, offerHelp(vscode, message, [chosen.onDemand.command], failed));
       throw new UserError(message);
     }
+    const attachTo = async (address: DebugAddress): Promise<void> => {
+      const configuration = {
+        ...chosen.attach(await withStepFilter(language, address, folder.fsPath, stop.signal), folder.fsPath),
+        request: 'attach',
+        // The code's output appears with the test, so the Debug Console would stay empty.
+        internalConsoleOptions: 'neverOpen',
+        name: l10n.t('Debug {0}', found.exercise.title),
+      };
+      await attach(vscode, run, folder, configuration, stop);
+    };
     return {
       root: folder.fsPath,
       tool,
       onListening: (address) => {
-        const configuration = {
-          ...chosen.attach(address, folder.fsPath),
-          request: 'attach',
-          // The code's output appears with the test, so the Debug Console would stay empty.
-          internalConsoleOptions: 'neverOpen',
-          name: l10n.t('Debug {0}', found.exercise.title),
-        };
-        attach(vscode, run, folder, configuration, stop).catch((error: unknown) => {
+        attachTo(address).catch((error: unknown) => {
           log.error('The debugger could not be attached.', messageOf(error));
           stop.abort();
         });
       },
     };
   };
+}
+
+/** Returns the address to attach to, which is that of a proxy if the debugger can't skip other code by itself. */
+export async function withStepFilter(
+  language: Language | undefined,
+  address: DebugAddress,
+  root: string,
+  signal: AbortSignal,
+): Promise<DebugAddress> {
+  if (!debuggerFor(language)?.lacksStepFilter) return address;
+  const { filterSteps } = await import('./step-filter.ts');
+  // The driver's files are built beside the solution's, so they also seem to be in the learner's folder.
+  const isOwn = (file: string): boolean => isInside(root, file) && !language?.beside?.includes(path.basename(file));
+  return filterSteps(address, isOwn, signal);
 }
 
 /**

@@ -12,6 +12,8 @@ export interface EditorDebugger {
   readonly onDemand?: { readonly title: string; readonly command: string };
   /** Whether a run can make it stop in the failing call. */
   readonly stopsInCall?: true;
+  /** Whether it has no setting that keeps steps in the learner's code. */
+  readonly lacksStepFilter?: true;
   /** Creates the configuration with which VS Code attaches. @param root the learner's folder */
   readonly attach: (
     address: DebugAddress,
@@ -75,6 +77,7 @@ export const DEBUGGERS: Readonly<Record<string, EditorDebugger>> = {
     extensions: ['golang.go'],
     onDemand: { title: 'Delve (dlv)', command: 'go.tools.install' },
     toolOf: async (api) => (api as GoTools).settings.getExecutionCommand('dlv')?.binPath,
+    lacksStepFilter: true,
     attach: ({ host, port, folder }, root) => ({
       type: 'go',
       mode: 'remote',

@@ -100,9 +100,11 @@ describe('createDebugSetup', () => {
     assert.equal((await attached(python)).tool, '/libs'));
 
   it("runs Go with the Delve of Go's extension", async () => {
-    const { tool, configuration } = await attached(go);
+    const { tool, configuration, ended } = await attached(go);
+    ended.fire({ configuration });
     assert.equal(tool, '/bin/dlv');
     assert.equal(configuration['debugAdapter'], 'dlv-dap');
+    assert.notEqual(configuration['port'], 7, 'the editor attaches to the step filter');
   });
 
   it('shows the variables', async () =>
