@@ -44,6 +44,17 @@ export function withoutComments(source: string): string {
   }
 }
 
+/** Plain data as students would get it, for a preview. Parts without a comment stay the same objects. */
+export function withoutCommentsIn<Data>(data: Data): Data {
+  if (typeof data === 'string') return withoutComments(data) as Data;
+  const isList = Array.isArray(data);
+  if (!isList && (!data || Object.getPrototypeOf(data) !== Object.prototype)) return data;
+  const entries = Object.entries(data as object);
+  const values = entries.map(([, value]) => withoutCommentsIn<unknown>(value));
+  if (entries.every(([, value], index) => Object.is(value, values[index]))) return data;
+  return (isList ? values : Object.fromEntries(entries.map(([key], index) => [key, values[index]]))) as Data;
+}
+
 /**
  * Writes a YAML file anew from its value, unless it has no comment. Its texts are Markdown.
  * @throws Refusal like `stripMarkdown`

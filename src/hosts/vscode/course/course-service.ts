@@ -15,6 +15,9 @@ import { packPlaces, type PackPlaces } from './pack-sources.ts';
  */
 export type PackReader = (places: PackPlaces) => Promise<readonly PackResult[]>;
 
+/** What a page needs in order to show the course. */
+export type CourseView = Pick<CourseService, 'current' | 'catalog' | 'onDidChange'>;
+
 const QUIET_MS = 150;
 
 export class CourseService implements Disposable {

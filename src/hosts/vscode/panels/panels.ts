@@ -74,7 +74,14 @@ import type { SearchFinding, SimulationSubject } from './simulation/subject.ts';
 import { plotsPanel, type PlotsSubject } from './plots/kind.ts';
 import type { PracticeScope } from './questions/practice-scope.ts';
 import type { InterviewSubject, QuestionsSubject } from './questions/subject.ts';
-import { isPreview, learnerOfPreviews, onlyPreviews, previewable, type Previewable } from './previews.ts';
+import {
+  isPreview,
+  courseOfPreviews,
+  learnerOfPreviews,
+  onlyPreviews,
+  previewable,
+  type Previewable,
+} from './previews.ts';
 import { questionsPanel } from './questions/kind.ts';
 import { registerRunEditor } from './run-files/run-editor.ts';
 import type { SavedWork } from './saved-work.ts';
@@ -313,6 +320,7 @@ export function createPanels({
 
   const ofPreviews = learnerOfPreviews(vscode, course, progress.clock, (link) => follow(link, true));
   disposables.add(ofPreviews.progress);
+  const previewedCourse = courseOfPreviews(course);
   const simulationServices = {
     ...services,
     searchScript,
@@ -364,6 +372,7 @@ export function createPanels({
         lessonPanel({
           ...lessonServices,
           ...ofPreviews,
+          course: previewedCourse,
           isPreview: true,
           follow: (link, place) => follow(link, true, place),
           mentioned: mentionedIn(onlyPreviews(simulation)),
@@ -437,6 +446,7 @@ export function createPanels({
         questionsPanel({
           ...questionsServices,
           ...ofPreviews,
+          course: previewedCourse,
           openScene: (preview) => simulation.open({ preview }, 'over'),
         }),
       ),

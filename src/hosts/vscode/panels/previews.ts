@@ -3,7 +3,8 @@ import * as v from 'valibot';
 import type { LessonLink } from '#shared/contract/course/lesson.ts';
 import type { PanelContract } from '#shared/contract/messaging/protocol.ts';
 import type { ItemKey } from '#course/progress/progress.ts';
-import type { CourseService } from '../course/course-service.ts';
+import { Catalog } from '../course/catalog.ts';
+import type { CourseService, CourseView } from '../course/course-service.ts';
 import { nextStep } from '#course/progress/next-step.ts';
 import { DAY_IS_DONE } from '#shared/contract/course/next-step.ts';
 import { commandTo } from '../course/item-commands.ts';
@@ -55,6 +56,33 @@ export function onlyPreviews<C extends PanelContract, Subject extends object>(
     },
     onDidChange: panels.onDidChange,
     open: (subject, column, part) => panels.open({ preview: subject }, column, part),
+  };
+}
+
+/** The course without the comments in authors' own packs, because the export removes them. */
+export function courseOfPreviews(course: CourseView): CourseView {
+  const stripped = new WeakMap<Catalog, Catalog>();
+  let comments: typeof import('#authoring/publish/comments.ts') | undefined;
+  const strip = (catalog: Catalog): Catalog => {
+    if (comments && !stripped.has(catalog)) {
+      const { withoutCommentsIn } = comments;
+      const results = catalog.results.map((result) =>
+        result.kind === 'loaded' && result.pack.origin.kind === 'folder' ? withoutCommentsIn(result) : result,
+      );
+      stripped.set(catalog, new Catalog(results));
+    }
+    return stripped.get(catalog) ?? catalog;
+  };
+  return {
+    get current() {
+      return strip(course.current);
+    },
+    // Every panel waits for this before it reads the current course.
+    async catalog() {
+      comments ??= await import('#authoring/publish/comments.ts');
+      return strip(await course.catalog());
+    },
+    onDidChange: (listener) => course.onDidChange((catalog) => listener(strip(catalog))),
   };
 }
 

@@ -9,7 +9,7 @@ import { setLessonDone } from '#course/progress/lessons.ts';
 import { idOf, itemState, lessonKey, recordStart } from '#course/progress/progress.ts';
 import { inPack } from '../../computer.ts';
 import type { FoundTopic } from '../../course/catalog.ts';
-import type { CourseService } from '../../course/course-service.ts';
+import type { CourseView } from '../../course/course-service.ts';
 import type { NextStep } from '../../course/next-step.ts';
 import { packFiles } from '../../course/pack-reader.ts';
 import type { ProgressService } from '../../course/progress-service.ts';
@@ -28,7 +28,7 @@ export const LARGEST_LESSON = 512 * 1024;
 
 export interface LessonPanelServices {
   readonly vscode: VsCode;
-  readonly course: CourseService;
+  readonly course: CourseView;
   readonly progress: ProgressService;
   readonly next: Pick<NextStep, 'title' | 'open' | 'openItem'>;
   readonly runService: RefereeThreads;
@@ -212,7 +212,7 @@ async function readLesson(services: LessonPanelServices, ref: TopicRef): Promise
   return services.isPreview ? (await import('#authoring/publish/comments.ts')).withoutComments(source) : source;
 }
 
-async function loadGlossary(course: CourseService, topic: TopicRef): Promise<Glossary> {
+async function loadGlossary(course: CourseView, topic: TopicRef): Promise<Glossary> {
   const { Glossary } = await import('#course/pack/markdown/glossary.ts');
   return new Glossary(course.current.glossary(topic));
 }

@@ -1,4 +1,4 @@
-import type { CourseService } from '../../course/course-service.ts';
+import type { CourseView } from '../../course/course-service.ts';
 import type { MissedPrediction } from '../../course/missed-predictions.ts';
 import type { NextStep } from '../../course/next-step.ts';
 import type { ProgressService } from '../../course/progress-service.ts';
@@ -16,7 +16,7 @@ import type { SearchFinding } from '../simulation/subject.ts';
 /** What a panel of questions needs from the rest of the extension. */
 export interface QuestionsPanelServices {
   readonly vscode: VsCode;
-  readonly course: CourseService;
+  readonly course: CourseView;
   readonly progress: ProgressService;
   readonly next: Pick<NextStep, 'title' | 'open' | 'openItem' | 'taskWith' | 'listCheckOffers' | 'acceptCheckOffer'>;
   readonly written: WrittenAnswers;
