@@ -42,9 +42,9 @@ describe('a submission in Java', () => {
     const { printed, exitCode } = await runDsim(command, context);
     const scored = await runDsim([...command, '--csv', 'grades.csv'], context);
     disk.remove();
-    assert.match(printed, /ann +3\/3.*\n +concurrent-probes: No race found in \d+ runs/);
-    assert.match(printed, /bob +0\/3 +concurrent-probes: The breaker let 2 of 2/);
-    assert.match(printed, /eve +0\/3 +The bonus step exists only in Java and Go/);
+    assert.match(printed, /ann +4\/4.*\n +concurrent-probes: No race found in \d+ runs/);
+    assert.match(printed, /bob +0\/4 +concurrent-probes: The breaker let 2 of 2/);
+    assert.match(printed, /eve +0\/4 +The bonus step exists only in Java and Go/);
     assert.match(printed, /1 of 3 submissions pass\.$/);
     assert.deepEqual([exitCode, scored.exitCode], [1, 2]);
   });
