@@ -27,11 +27,12 @@ import { Trials, type NoticedBy } from './mutants/trials.ts';
 import { findDependencies } from './test/dependencies.ts';
 import { nodeTests, testFiles } from './test/files.ts';
 
-const HELP = `node scripts/mutants.ts [OPTION…] [FOLDER|FILE…]
+const HELP = `node scripts/mutants.ts [OPTION…] [PLACE…]
 
-Without a folder or file, every module is measured: each folder directly below a layer, and webviews.
+A place is a folder, a file, or a glob such as 'src/{simulation,course/coach}/what-if', and gets one score.
+Without a place, every module is measured: each folder directly below a layer, and webviews.
 
-  --each N      draws N mutants from each folder or file, including those that don't compile
+  --each N      draws mutants from each place until N have compiled
   --seed N      draws other mutants
   --sample N    takes every Nth mutant instead
   --seconds N   the CPU time that the tests of one mutant may take, 10 by default.
@@ -67,10 +68,11 @@ function testsFor(place: string): readonly string[] {
 async function ensureRecordings(place: string): Promise<readonly Recording[]> {
   const tests = testsFor(place).filter((test) => copy.has(test) && path.matchesGlob(test, values.tests));
   if (tests.length === 0) throw new Error(`No test for ${place} matches --tests ${values.tests}.`);
-  const known = new Map(tests.map((test) => [test, readRecording(test, place)]));
+  const files = filesIn(place);
+  const known = new Map(tests.map((test) => [test, readRecording(test, files)]));
   const missing = [...known.keys()].filter((test) => !known.get(test));
   if (missing.length > 0) await copy.record(missing);
-  return [...known].flatMap(([test, recording]) => recording ?? readRecording(test, place) ?? []);
+  return [...known].flatMap(([test, recording]) => recording ?? readRecording(test, files) ?? []);
 }
 
 function sampleChanges(place: string): readonly Change[] {
@@ -90,7 +92,7 @@ async function measure(place: string, recorded: readonly Recording[]): Promise<v
   const verdicts: NoticedBy[] = [];
   results.set(place, verdicts);
   for (const change of sampleChanges(place)) {
-    if (verdicts.length === Number(values.each)) break;
+    if (verdicts.filter((verdict) => verdict !== 'compiler').length === Number(values.each)) break;
     if (makesNoDifference(change)) {
       leftOut.set(place, 1 + (leftOut.get(place) ?? 0));
       continue;

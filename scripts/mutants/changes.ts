@@ -1,6 +1,6 @@
 /** Small changes of the product's code, of the kinds in which people get things wrong. */
 import { hash } from 'node:crypto';
-import { globSync, readFileSync, statSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from '@babel/parser';
 import type { Node } from '@babel/types';
@@ -48,9 +48,11 @@ export function allModules(): readonly string[] {
 /** Whether a path belongs to the panels or to their tests. */
 export const isOfPanels = (place: string): boolean => /^(test\/)?webviews\b/.test(place);
 
-/** @param place a folder or a file */
+/** @param place a folder, a file, or a glob that matches several of them */
 export function filesIn(place: string): readonly string[] {
-  return statSync(inProject(place)).isFile() ? [place] : matches(`${place}/**/*.{ts,tsx}`);
+  const files = matches(place, `${place}/**`).filter((file) => /\.tsx?$/.test(file));
+  if (files.length === 0) throw new Error(`No TypeScript file matches ${place}.`);
+  return files;
 }
 
 export function generateChanges(file: string): readonly Change[] {

@@ -3,6 +3,7 @@
  * is running, so that even a crash or an endless loop is put down to a test.
  */
 import { writeFileSync } from 'node:fs';
+import { flushCompileCache } from 'node:module';
 import { availableParallelism, loadavg } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { beforeEachPage, onBrowser } from './browsers.ts';
@@ -42,6 +43,7 @@ const SECONDS_TO_SHOW_UP = 4;
 const [progress = ''] = process.argv.slice(2);
 let began = performance.eventLoopUtilization();
 let [hasBrowser, usualSeconds] = [false, 0];
+let hasSavedCache = false;
 
 /** We can't see a browser wait for a core, so its limits grow with the machine's load. */
 const underLoad = (seconds: number): number => 1_000 * seconds * Math.max(1, loadavg()[0]! / availableParallelism());
@@ -84,6 +86,9 @@ async function play({ steps, outdated }: Plan): Promise<TestRunResult> {
   for (const step of steps) hasPassed &&= await passes(step);
   clearInterval(watch);
   allow(Infinity);
+  // This process ends by a signal, so Node wouldn't save the cache for the next one.
+  if (!hasSavedCache) flushCompileCache();
+  hasSavedCache = true;
   await setImmediate();
   return { hasPassed, isTidy: !hasBrowser && process.getActiveResourcesInfo().length <= before };
 }

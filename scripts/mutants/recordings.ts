@@ -41,17 +41,15 @@ export function executes({ executed }: Batch, { file, edits }: Change): boolean 
 export const recordingsFolder = path.join(cacheFolder, 'mutants/recordings');
 
 /**
- * Reads a test's recording. Returns undefined if there is none, or if it is outdated for this file or folder. Code
+ * Reads a test's recording. Returns undefined if there is none, or if it is outdated for the measured files. Code
  * elsewhere may have changed since, which at worst makes it suggest the wrong tests.
  */
-export function readRecording(test: string, place: string): Recording | undefined {
+export function readRecording(test: string, measured: readonly string[]): Recording | undefined {
   const file = path.join(recordingsFolder, `${test}.json`);
   if (!existsSync(file)) return undefined;
   const recording = JSON.parse(readFileSync(file, 'utf8')) as Recording;
   const { fingerprint, sources } = recording;
-  const hasMoved = Object.keys(sources).some(
-    (source) => source.startsWith(place) && sources[source] !== hashFile(source),
-  );
+  const hasMoved = measured.some((source) => source in sources && sources[source] !== hashFile(source));
   return !hasMoved && fingerprint === computeFingerprint(test, sources) ? recording : undefined;
 }
 
