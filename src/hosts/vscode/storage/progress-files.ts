@@ -160,7 +160,8 @@ export class ProgressFiles {
       deletedHere === 1 && l10n.t('1 of its texts was left out, because you have since deleted it or handed it in.'),
       deletedHere > 1 &&
         l10n.t('{0} of its texts were left out, because you have since deleted them or handed them in.', deletedHere),
-      leftOut > 0 && l10n.t('{0} of its entries are damaged or come from a newer version, and were left out.', leftOut),
+      leftOut === 1 && l10n.t('1 of its entries is damaged or comes from a newer version, and was left out.'),
+      leftOut > 1 && l10n.t('{0} of its entries are damaged or come from a newer version, and were left out.', leftOut),
     ]
       .filter(Boolean)
       .join(' ');
