@@ -12,7 +12,7 @@ import { CHOSEN, openComputer } from './windows.ts';
 const key = 'course';
 const model = CHOSEN;
 
-describe('the driver of dialogues', () => {
+describe('the driver of dialogues in the panels', () => {
   let computer;
   let one;
   beforeEach(async () => {
