@@ -1,13 +1,67 @@
-/** What becomes of a deleted text when two computers exchange their exports. */
+/** How deletions are recorded, and what becomes of a deleted text when two computers exchange their exports. */
 import assert from 'node:assert/strict';
 import { deleteRounds } from '#hosts/vscode/storage/deleted-rounds.ts';
+import {
+  deletionOf,
+  isDeletedSince,
+  isVersionDeleted,
+  joinDeletions,
+  recordDeletion,
+} from '#hosts/vscode/storage/deletions.ts';
 import { deleteVersion, listVersions, restoreVersion } from '#hosts/vscode/storage/earlier-versions.ts';
+import { fingerprintOf } from '#hosts/vscode/storage/passages.ts';
 import { withComputers } from './computers.ts';
+import { createTimedStores } from './in-memory.ts';
 
 const STORY = 'experience/story/1';
 const DRAFT = 'answer core/raft/question/why';
 const story = (situation: string): string => JSON.stringify({ at: 1, texts: { situation } });
 const printed = (situation: string): string => `## situation\n\n${situation}`;
+
+describe('the record of a deletion', () => {
+  const at = (time?: number) => ({ ...(time !== undefined && { at: time }), versions: [] });
+
+  it('has the later of two times, or the only one', () => {
+    for (const [own, added, joined] of [[1, 2, 2], [2, 1, 2], [1, undefined, 1], [undefined, 0, 0], []])
+      assert.deepEqual(joinDeletions(at(own), at(added)), at(joined));
+    assert.deepEqual(joinDeletions(undefined, at(1)), at(1));
+  });
+
+  it('gains each version that no recorded one contains', () => {
+    const own = { versions: [['a', 'b'], ['c']] };
+    const added = { versions: [['b'], ['c'], ['c', 'd'], ['e']] };
+    assert.deepEqual(joinDeletions(own, added).versions, [['a', 'b'], ['c'], ['c', 'd'], ['e']]);
+  });
+
+  it('adds up for its own text, and has none of its words', async () => {
+    const stores = createTimedStores();
+    const text = { kind: 'answers', key: 'Acme' };
+    for (const deletion of [at(1), { versions: [['a']] }, at(3), at(2)]) await recordDeletion(stores, text, deletion);
+    assert.deepEqual(
+      [text, { ...text, kind: 'drafts' }, { ...text, key: 'other' }].map((each) => deletionOf(stores, each)),
+      [{ at: 3, versions: [['a']] }, at(), at()],
+    );
+    assert.doesNotMatch(stores.deletions.keys().join(), /Acme/u);
+  });
+
+  it('covers the edits through its time, and none without a time', () => {
+    assert.deepEqual(
+      [4, 5, 6].map((edit) => isDeletedSince(at(5), edit)),
+      [true, true, false],
+    );
+    assert.equal(isDeletedSince(at(), 0), false);
+  });
+
+  it('covers a later version only if one of the deleted versions has all of its passages', () => {
+    const version = (value: object, changedAt = 9) => ({ kind: 'drafts', key: 'page', value, changedAt });
+    const deletion = { at: 5, versions: [{ a: 'A', b: 'B' }, { c: 'C' }].map((each) => fingerprintOf(version(each))) };
+    const versions = [version({ d: 'D' }, 5), version({ a: 'A' }), version({ c: 'C' }), version({ a: 'A', c: 'C' })];
+    assert.deepEqual(
+      versions.map((each) => isVersionDeleted(deletion, each)),
+      [true, true, true, false],
+    );
+  });
+});
 
 describe('what was deleted', () => {
   const computer = withComputers();

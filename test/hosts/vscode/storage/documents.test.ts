@@ -5,8 +5,12 @@ import { EMPTY_THREAD } from '#course/coach/thread.ts';
 import { STORIES } from '#course/experience/work.ts';
 import { FINISHED_ROUNDS } from '#course/interview/past.ts';
 import { VERSION } from '#course/interview/version.ts';
+import { deletionOf, recordDeletion } from '#hosts/vscode/storage/deletions.ts';
+import { Documents } from '#hosts/vscode/storage/documents.ts';
+import { recordingDeletions } from '#hosts/vscode/storage/text-stores.ts';
 import { COACH_THREADS } from '#hosts/vscode/storage/threads.ts';
 import { countReads, withComputers } from './computers.ts';
+import { createTimedStores } from './in-memory.ts';
 
 const KEY = FINISHED_ROUNDS.keyOf(7);
 const ROUND = { at: 7, kind: 'design', title: 'A shop', share: 0, panel: { version: VERSION } };
@@ -111,5 +115,81 @@ describe('the store of documents', () => {
     mkdirSync(blocked);
     await threads.update('course', (thread) => ({ ...thread, draft: `${thread.draft}?` }));
     assert.equal(restart().documents.of(COACH_THREADS).read('course').value.draft, 'Why?');
+  });
+});
+
+describe("a window's documents", () => {
+  const STORY = STORIES.keyOf(1);
+  const TEXT = JSON.stringify(STORIES.blank(1));
+
+  function open() {
+    const inner = recordingDeletions(createTimedStores(), () => 10);
+    const [watches, heard] = [[], []];
+    const documents = new Documents(inner, (kind, changed) => {
+      const watch = { kind, changed, dispose: () => (watch.isDisposed = true) };
+      watches.push(watch);
+      return watch;
+    });
+    documents.onDidChange(({ kind, key }) => heard.push(`${kind} ${key}`));
+    const [stories, rounds, threads] = [STORIES, FINISHED_ROUNDS, COACH_THREADS].map((each) => documents.of(each));
+    return { inner, documents, watches, heard, stories, rounds, threads };
+  }
+
+  it('have one store for each collection, and one watcher for each kind until the end', () => {
+    const { documents, watches, stories } = open();
+    assert.equal(documents.of(STORIES), stories);
+    documents.dispose();
+    assert.deepEqual(
+      watches.map(({ kind, isDisposed }) => [kind, isDisposed]),
+      [
+        ['answers', true],
+        ['threads', true],
+      ],
+    );
+  });
+
+  it("look for another window's writes in the kind that has changed, or in all", async () => {
+    const { inner, documents, watches, heard, stories, threads } = open();
+    assert.deepEqual([stories.keys(), threads.keys(), documents.hasAnswers], [[], [], false]);
+    await inner.answers.update(STORY, TEXT);
+    await inner.threads.update('course', EMPTY_THREAD);
+    watches[1].changed();
+    assert.deepEqual([heard, documents.hasAnswers], [['threads course'], true]);
+    documents.refresh();
+    assert.deepEqual(heard, ['threads course', `answers ${STORY}`]);
+  });
+
+  it('announce a direct write once, and only if it belongs to a collection', async () => {
+    const { inner, documents, heard, stories, rounds } = open();
+    for (const key of [STORY, 'an answer']) await documents.stores.answers.update(key, TEXT, 3);
+    assert.deepEqual([heard, inner.answers.changedAt(STORY)], [[`answers ${STORY}`], 3]);
+    assert.deepEqual([stories.keys(), rounds.keys()], [[STORY], []]);
+  });
+
+  it('lack an empty text, and one that is no later than its recorded deletion', async () => {
+    const { inner, stories } = open();
+    await recordDeletion(inner, { kind: 'answers', key: STORY }, { at: 5, versions: [] });
+    for (const [text, changedAt, state] of [
+      ['', 6, 'deleted'],
+      [TEXT, 5, 'deleted'],
+      [TEXT, 6, 'present'],
+    ]) {
+      await inner.answers.update(STORY, text, changedAt);
+      assert.equal(stories.reread(STORY).state, state);
+    }
+  });
+
+  it("record a deletion, which retires a round's key, but not a story's", async () => {
+    const { stories, rounds } = open();
+    assert.equal(rounds.isRetired(KEY), false);
+    await Promise.all([stories.delete(STORY), rounds.delete(KEY)]);
+    assert.deepEqual([stories.isRetired(STORY), rounds.isRetired(KEY)], [false, true]);
+  });
+
+  it('record no deletion for what is set aside', async () => {
+    const { inner, rounds } = open();
+    await inner.answers.update(KEY, LATER);
+    await rounds.setAside(KEY, async () => undefined);
+    assert.deepEqual([inner.answers.keys(), deletionOf(inner, { kind: 'answers', key: KEY }).at], [[], undefined]);
   });
 });

@@ -3,11 +3,12 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setImmediate } from 'node:timers/promises';
-import { judgeCopy } from '#course/progress/results.ts';
-import { migrateCopy } from '#hosts/vscode/storage/legacy/index.ts';
+import { judgeCopy, ofUnknownCode } from '#course/progress/results.ts';
+import { migrateCopy, migrateGlobalState } from '#hosts/vscode/storage/legacy/index.ts';
 import { openStorage } from '#hosts/vscode/storage/storage.ts';
 import { mergeAll } from '#hosts/vscode/storage/transfer.ts';
 import { createFake, createMemento, FakeUri } from '../../fake.ts';
+import { contentsOf, createTimedStores } from '../in-memory.ts';
 
 const FOLDER = 'file:///course/exercises/pace';
 const PARTS = [
@@ -106,5 +107,52 @@ describe('the storage', () => {
     assert.equal(leftOut, 1);
     assert.deepEqual([storage.startedPrograms.keys(), storage.closedPanels.get('closedPanels')], [[], [lesson]]);
     assert.doesNotMatch(JSON.stringify(storage.failures.get('id')), /run\(\)/);
+  });
+});
+
+describe('what earlier versions kept in the global state', () => {
+  it('moves to its store with the time that it has itself, unless that has the key already', async () => {
+    const [state, stores] = [createMemento(), createTimedStores()];
+    const story = JSON.stringify({ changedAt: 5 });
+    await stores.answers.update('known', 'New', 9);
+    for (const entry of Object.entries({
+      writtenAnswers: { known: 'Old', why: 'Because.', story },
+      'exerciseResults/a/b': { first: 'passed' },
+      'codingRound/a': 'round',
+      'exerciseRevision/a': 'revision',
+      'exerciseFolder/a': 'folder',
+      progress: {},
+    }))
+      await state.update(...entry);
+    await migrateGlobalState(state, stores);
+    assert.deepEqual(
+      ['answers', 'results', 'rounds', 'revisions', 'whereabouts'].map((name) => contentsOf(stores[name])),
+      [
+        { known: ['New', 9], why: ['Because.', 0], story: [story, 5] },
+        { 'a/b': [ofUnknownCode({ first: 'passed' }), 0] },
+        ...['round', 'revision', 'folder'].map((value) => ({ a: [value, 0] })),
+      ],
+    );
+    assert.deepEqual(state.keys(), ['progress']);
+  });
+});
+
+describe("what earlier versions kept under a copy's folder", () => {
+  it("moves to the copy's id, unless that has a value already", async () => {
+    const stores = createTimedStores();
+    for (const [name, key] of [
+      ['rounds', 'a'],
+      ['revisions', 'go/a'],
+      ['revisions', '/a'],
+      ['failures', 'a'],
+      ['failures', 'id'],
+    ])
+      await stores[name].update(key, `under ${key}`, 3);
+    await migrateCopy(stores, { id: 'id', folder: 'a', language: 'go' });
+    await migrateCopy(stores, { id: 'other', folder: 'a' });
+    assert.deepEqual(
+      ['results', 'rounds', 'revisions', 'failures'].map((name) => contentsOf(stores[name])),
+      [{}, { id: ['under a', 3] }, { id: ['under go/a', 3], other: ['under /a', 3] }, { id: ['under id', 3] }],
+    );
   });
 });

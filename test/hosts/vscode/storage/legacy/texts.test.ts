@@ -1,7 +1,11 @@
 /** The copies of an answer that 0.11.0 stored, in a computer's own storage and in an exported file. */
 import assert from 'node:assert/strict';
+import { deletionOf } from '#hosts/vscode/storage/deletions.ts';
 import { listVersions, restoreVersion } from '#hosts/vscode/storage/earlier-versions.ts';
+import { migrateTexts } from '#hosts/vscode/storage/legacy/texts.ts';
+import { digestOfAnswer } from '#hosts/vscode/storage/texts.ts';
 import { withComputers } from '../computers.ts';
+import { contentsOf, createTimedStores } from '../in-memory.ts';
 
 const WHY = 'core/raft/question/why';
 const PAGE = 'questions {"packId":"core","topicId":"raft"}';
@@ -118,5 +122,149 @@ describe('the texts of 0.11.0', () => {
     });
     const before = { written: { 'experience/story/1': '{"texts":{"a":"A"}}' }, drafts: { 'interview x': { a: 'A' } } };
     assert.deepEqual(await imports(timed(before, 9)), { deletedHere: 2 });
+  });
+});
+
+const [ATTEMPT, DESIGN] = [`${WHY}/attempt`, `${WHY}/design`];
+
+const attemptWith = (text?: string, rubric = [1]): string =>
+  JSON.stringify({ at: 7, answer: { kind: 'text', text }, rubric, replies: {} });
+const [MARKED, BARE] = [attemptWith(), attemptWith(undefined, [])];
+
+/** Migrates twice, because the second time must change nothing. @param entries a kind, a key, a value and a time each */
+async function migrate(...entries: [string, string, unknown, number?][]) {
+  const stores = createTimedStores();
+  for (const [kind, ...entry] of entries) await stores[kind].update(...entry);
+  const read = () => ['answers', 'drafts', 'earlierVersions', 'deletions'].map((kind) => contentsOf(stores[kind]));
+  await migrateTexts(stores);
+  const [answers, drafts, versions, deletions] = read();
+  await migrateTexts(stores);
+  assert.deepEqual(read(), [answers, drafts, versions, deletions]);
+  return {
+    stores,
+    answers,
+    drafts,
+    versions: Object.fromEntries(Object.entries(versions).map(([id, [all]]) => [id, all])),
+  };
+}
+
+describe('an answer that 0.11.0 has stored in its attempt, too', () => {
+  const withAnswer = (text: string | undefined, changedAt: number, ...others) =>
+    migrate(['answers', WHY, text, changedAt], ['answers', ATTEMPT, attemptWith('Tried'), 5], ...others);
+  const ATTEMPTED = { [WHY]: ['Tried', 5], [ATTEMPT]: [MARKED, 5] };
+
+  it('keeps its marks if both are the same, or if only the attempt has it', async () => {
+    assert.deepEqual((await withAnswer('Tried', 9)).answers, { ...ATTEMPTED, [WHY]: ['Tried', 9] });
+    assert.deepEqual((await withAnswer(undefined, 9)).answers, ATTEMPTED);
+  });
+
+  it('is the later one if they differ, and the other becomes an earlier version', async () => {
+    const [earlier, later] = [await withAnswer('Written', 4), await withAnswer('Written', 5)];
+    assert.deepEqual(
+      [earlier.answers, earlier.versions],
+      [ATTEMPTED, { [`answers/${WHY}`]: [{ value: 'Written', changedAt: 4 }] }],
+    );
+    assert.deepEqual(later.answers, { [WHY]: ['Written', 5], [ATTEMPT]: [BARE, 5] });
+    assert.deepEqual(later.versions, {
+      [`answers/${WHY}`]: [{ value: 'Tried', attached: { attempt: MARKED }, changedAt: 5 }],
+    });
+  });
+
+  it("replaces a later one that is only a round's copy, whether that round is finished or not", async () => {
+    const panel = { answers: { '5/core/raft/question/other': {}, [`5/${WHY}`]: { text: 'Copied' } } };
+    for (const round of [
+      ['answers', 'interview/5', JSON.stringify({ panel })],
+      ['drafts', 'interview {}', { saved: panel }],
+    ]) {
+      const { answers, versions } = await withAnswer('Copied', 9, round);
+      assert.deepEqual([answers[WHY], versions], [['Tried', 5], {}]);
+      assert.deepEqual((await withAnswer('Own', 9, round)).answers[WHY], ['Own', 9]);
+    }
+  });
+});
+
+describe("the earlier versions of an answer's attachments", () => {
+  it("become the answer's, a drawing with the text that was written within five seconds, or else the current one", async () => {
+    const { versions } = await migrate(
+      ['answers', WHY, 'Current', 1],
+      ['earlierVersions', `answers/${WHY}`, [{ value: 'Old', changedAt: 10_000 }]],
+      [
+        'earlierVersions',
+        `answers/${DESIGN}`,
+        [
+          { value: 'Near', changedAt: 14_999 },
+          { value: 'Far', changedAt: 5_000 },
+        ],
+      ],
+      ['earlierVersions', `answers/${ATTEMPT}`, [{ value: attemptWith('Tried'), changedAt: 2 }]],
+    );
+    assert.deepEqual(versions, {
+      [`answers/${WHY}`]: [
+        { value: 'Old', attached: { design: 'Near' }, changedAt: 14_999 },
+        { value: 'Current', attached: { design: 'Far' }, changedAt: 5_000 },
+        { value: 'Tried', attached: { attempt: MARKED }, changedAt: 2 },
+      ],
+    });
+  });
+});
+
+describe('a page of questions that 0.11.0 has stored', () => {
+  const shown = { saved: { questionId: 'why', answer: { kind: 'text', text: 'Shown' } } };
+  const migrated = {
+    saved: { questionId: 'why', answer: { kind: 'text', digest: digestOfAnswer({ text: 'Shown' }) } },
+  };
+  const SHOWN = { [`answers/${WHY}`]: [{ value: 'Shown', changedAt: 3 }] };
+
+  it('hands its answer to its question, and keeps its time', async () => {
+    const { answers, drafts } = await migrate(['drafts', PAGE, shown, 3], ['drafts', 'drill {}', shown, 4]);
+    assert.deepEqual([answers, drafts], [{ [WHY]: ['Shown', 3] }, { [PAGE]: [migrated, 3], 'drill {}': [shown, 4] }]);
+  });
+
+  it('leaves only an earlier version if it was finished, or is an earlier version itself', async () => {
+    const finished = await migrate(['drafts', PAGE, { finished: shown }, 3]);
+    assert.deepEqual(
+      [finished.answers, finished.drafts[PAGE], finished.versions],
+      [{}, [{ finished: migrated }, 3], SHOWN],
+    );
+    const earlier = await migrate(['earlierVersions', `drafts/${PAGE}`, [{ value: shown, changedAt: 3 }]]);
+    assert.deepEqual([earlier.answers, earlier.versions], [{}, SHOWN]);
+  });
+
+  it('hands over a draft only for a question that has a written answer', async () => {
+    const look = { drafts: { why: { text: 'Half' }, how: { text: 'Stays' } } };
+    const { drafts } = await migrate(['answers', WHY, 'Whole', 1], ['drafts', PAGE, { look }, 3]);
+    assert.deepEqual(
+      [drafts[`answer ${WHY}`], drafts[PAGE][0].look.drafts.how],
+      [[{ text: 'Half', design: '' }, 3], { text: 'Stays' }],
+    );
+  });
+});
+
+describe('a deletion that 0.11.0 has not recorded', () => {
+  it('is recorded for finished work, with its time', async () => {
+    const { stores } = await migrate(
+      ['drafts', 'a', { finished: {} }, 3],
+      ['drafts', 'b', {}, 4],
+      ['answers', 'c', 'Words', 5],
+    );
+    assert.deepEqual(
+      [deletionOf(stores, { kind: 'drafts', key: 'a' }), stores.deletions.keys().length],
+      [{ at: 3, versions: [] }, 1],
+    );
+  });
+
+  it('is recorded for an emptied answer, but not for a damaged one', async () => {
+    const stores = createTimedStores();
+    const keys = ['emptied', 'damaged', DESIGN];
+    for (const key of keys) await stores.answers.update(key, '', 3);
+    Object.assign(stores.answers, {
+      get: () => undefined,
+      damagedText: (key) => (key === 'damaged' ? '{' : undefined),
+    });
+    await migrateTexts(stores);
+    assert.deepEqual(
+      keys.map((key) => deletionOf(stores, { kind: 'answers', key }).at),
+      [3, undefined, undefined],
+    );
   });
 });
