@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { chooseBaseline, fitOpenTasks } from '#course/plan/baseline.ts';
+import { applyAdditions, chooseBaseline, fitOpenTasks } from '#course/plan/baseline.ts';
 import { withWanted } from '#course/plan/task.ts';
 import { fit, listSlots } from '#course/plan/schedule.ts';
 import { NO_PROGRESS } from '#course/progress/progress.ts';
@@ -148,5 +148,62 @@ describe('a short task that is put back', () => {
     const [a, lesson, question, b, c] = slots;
     const laidOut = fit(slots, [[a, b, c], [lesson], [question]], period(3), [lesson]);
     assert.deepEqual(show(laidOut), ['0: a40', '1: b40', '2: c20 d20']);
+  });
+});
+
+describe('an addition to a baseline', () => {
+  /** @param additions each task's name, and the day on which it's added */
+  function add(sessions, ...additions: [string, number][]) {
+    const slots = listSlots(sessions);
+    const progress = additions.reduce((before, [name, day]) => withWanted(before, [task(name)], day + 1), NO_PROGRESS);
+    return show(applyAdditions(chooseBaseline(slots, period(3)), slots, progress, (at) => period(3, at)));
+  }
+  const sessions = [session(4, 'a50'), session(3, 'b50'), session(2, 'c50'), session(5, 'd50'), session(6, 'e50 m50')];
+
+  it('takes the place of the least important task on a later day', () =>
+    assert.deepEqual(add(sessions, ['d50', 0]), ['0: a50', '1: d50', '2: c50']));
+
+  it('goes before the usual tasks, and after a later addition', () => {
+    assert.deepEqual(add(sessions, ['d50', 0], ['e50', 1]), ['0: a50', '1: d50', '2: e50']);
+    assert.deepEqual(add(sessions, ['e50', 0], ['d50', 1]), ['0: a50', '1: e50', '2: d50']);
+  });
+
+  it("changes nothing if it's planned already, belongs to a series, or comes too late", () => {
+    for (const addition of [
+      ['b50', 0],
+      ['m50', 0],
+      ['d50', 2],
+    ])
+      assert.deepEqual(add(sessions, addition), ['0: a50', '1: b50', '2: c50']);
+  });
+
+  it('takes the place of an extra first, and that of a round last', () => {
+    const full = [session(1, 'a50'), session(2, 'b30', 'c20'), session(3, 'm50'), session(9, 'd20'), session(9, 'e50')];
+    assert.deepEqual(add(full, ['d20', 0]), ['0: a50', '1: b30 d20', '2: m50']);
+    assert.deepEqual(add(full, ['e50', 0]), ['0: a50', '1: e50', '2: m50']);
+  });
+});
+
+describe('a hands-on task before its lesson', () => {
+  const exercise = { id: 'x10', kind: 'build', topic: 'b', minutes: 10 };
+  const sessions = [{ ...session(1, 'a30'), tasks: [task('a30'), exercise] }, session(2, 'b30')];
+  const lay = (days: number, teachesFirst: boolean) =>
+    show(chooseBaseline(listSlots(sessions), { ...period(days), teachesFirst }));
+
+  it('waits for it only in a plan that teaches first, and that has it', () =>
+    assert.deepEqual(
+      [lay(2, true), lay(2, false), lay(1, true)],
+      [['0: a30', '1: b30 x10'], ['0: a30 x10', '1: b30'], ['0: a30 x10']],
+    ));
+});
+
+describe("a baseline's rank", () => {
+  it('overrides the priority of a whole session', () => {
+    const slots = listSlots([session(1, 'a25 b25'), session(2, 'c50'), session(3, 'd25 e25')]);
+    const rank = ({ id }) => ({ b25: 1, e25: -1 })[id] ?? 0;
+    assert.deepEqual(
+      [1, 2].map((days) => show(chooseBaseline(slots, period(days), rank))),
+      [['0: d25 e25'], ['0: c50', '1: d25 e25']],
+    );
   });
 });

@@ -1,9 +1,13 @@
 import assert from 'node:assert/strict';
+import { expectText } from '#harness/expected.ts';
+import { withWanted } from '#course/plan/task.ts';
+import { recordSkips } from '#course/progress/path.ts';
 import { TopicTasks } from '#course/plan/topic-tasks.ts';
 import { MINUTES } from '#course/practice/minutes.ts';
 import { withGoal } from '#course/progress/preparation.ts';
 import { NO_PROGRESS, questionKey, recordAnswer } from '#course/progress/progress.ts';
 import { answering, topic } from '../practice/topics.ts';
+import { nameTask, PACKS } from './two-packs.ts';
 
 const scene = (title: string, more = {}) => ({ simulationId: title, title, ...more });
 
@@ -29,6 +33,48 @@ describe("a topic's tasks", () => {
     assert.deepEqual(
       tasks.map(({ minutes }) => minutes),
       [3, MINUTES.puzzle],
+    );
+  });
+
+  it('are these at each depth', () => {
+    const tasks = new TopicTasks(NO_PROGRESS, PACKS);
+    const [[, queues, caches], [, , designs]] = PACKS[0].modules.map(({ topics }) => topics);
+    const proof = { ...queues.questions.at(-2), questionId: 'proof', argument: {} };
+    const topics = {
+      'an experiment and an argument': { ...queues, questions: [...queues.questions, proof] },
+      'a puzzle that the pack names': caches,
+      'no lesson, and the first puzzle': { ...caches, topicId: 'plain', lesson: null, lessonLinks: [] },
+      'whole designs': designs,
+    };
+    const lines = Object.entries(topics).flatMap(([name, each]) => [
+      `\n=== ${name}`,
+      ...['visit', 'study', 'addition', 'master', 'steps', 'all'].map(
+        (depth) =>
+          `${depth}: ${tasks[depth](each)
+            .map((task) => `${task.kind} ${nameTask(task).replace('core/', '')} ${task.minutes}`)
+            .join(', ')}`,
+      ),
+    ]);
+    return expectText(new URL('./topic-tasks.txt', import.meta.url), lines);
+  });
+
+  it('include those that the learner has added, also from "Go deeper"', () => {
+    const [, queues, caches] = PACKS[0].modules[0].topics;
+    const before = new TopicTasks(NO_PROGRESS, PACKS);
+    const wanted = [before.lesson(queues)[0], before.allExercises(queues).at(-1)];
+    const after = new TopicTasks(withWanted(NO_PROGRESS, wanted, 1), PACKS);
+    assert.deepEqual([before.added(queues), after.added(queues), after.added(caches)], [[], wanted, []]);
+  });
+
+  it('are done if one item is finished and the others are skipped', () => {
+    const raft = topic('raft', 2);
+    const [first, second] = raft.questions.map((question) => questionKey(raft, question));
+    const answered = answering(raft, '+', 5);
+    assert.deepEqual(
+      [answered, recordSkips(answered, [second], 9), recordSkips(NO_PROGRESS, [first, second], 9)].map(
+        (progress) => new TopicTasks(progress, []).steps(raft)[0].doneAt,
+      ),
+      [undefined, 5, undefined],
     );
   });
 

@@ -2,16 +2,12 @@ import assert from 'node:assert/strict';
 import { buildInterviewPlan } from '#course/plan/interview-plan.ts';
 import { buildPlan } from '#course/plan/plan.ts';
 import { listSessions } from '#course/plan/sessions.ts';
-import { withDailyMinutes, withGoal } from '#course/progress/preparation.ts';
-import { NO_PROGRESS, withInterview } from '#course/progress/progress.ts';
+import { withDailyMinutes } from '#course/progress/preparation.ts';
+import { NO_PROGRESS } from '#course/progress/progress.ts';
 import { expectText } from '#harness/expected.ts';
 import { DAY, noon } from '../practice/topics.ts';
-import { daysAgo, PACKS, PAST, WORK } from './two-packs.ts';
+import { daysAgo, GOAL, PACKS, PAST, setUp, WORK } from './two-packs.ts';
 
-const GOAL = { level: 'senior', rounds: ['design', 'technical', 'project'], company: 'Acme' };
-
-const setUp = (goal = {}, minutes = 120) =>
-  withDailyMinutes(withGoal(withInterview(NO_PROGRESS, '2026-02-04', noon), { ...GOAL, ...goal }, noon), minutes, noon);
 const planOf = (progress = setUp(), days = 30) =>
   buildInterviewPlan({ progress, past: PAST, ...WORK }, PACKS, noon, noon + days * DAY);
 

@@ -3,8 +3,20 @@
  * IDs, so a rule that forgets the pack, or stops at the first one, gives another plan.
  */
 import { STORIES } from '#course/experience/work.ts';
+import { recordSolutionRead } from '#course/progress/open-answers.ts';
+import { withDailyMinutes, withGoal } from '#course/progress/preparation.ts';
+import {
+  NO_PROGRESS,
+  questionKey,
+  recordAnswer,
+  recordGrade,
+  setItemDone,
+  withInterview,
+} from '#course/progress/progress.ts';
+import { formatDate } from '#course/practice/days.ts';
+import { chooseCheckQuestions } from '#course/practice/syllabus.ts';
 import { PROJECT, STORIES_TOLD } from '../experience/invented.ts';
-import { DAY, noon, topic } from '../practice/topics.ts';
+import { assessed, DAY, noon, topic } from '../practice/topics.ts';
 
 function buildPack(packId: string) {
   const titled = (id: string) => ({ title: `${packId} ${id}` });
@@ -149,8 +161,14 @@ export const WORK = {
   })),
 };
 
-const round = (days: number, kind: string, more = {}) => ({ at: daysAgo(days), kind, title: kind, share: 0, ...more });
-const design = (days: number, packId: string, questionId: string, more = {}) =>
+export const round = (days: number, kind: string, more = {}) => ({
+  at: daysAgo(days),
+  kind,
+  title: kind,
+  share: 0,
+  ...more,
+});
+export const design = (days: number, packId: string, questionId: string, more = {}) =>
   round(days, 'design', { panel: { set: { questions: [{ packId, topicId: 'designs', questionId }] } }, ...more });
 
 /** Each kind has two rounds that count, behind those that don't. */
@@ -166,3 +184,28 @@ export const PAST = [
   ...[12, 11].map((days) => round(days, 'technical')),
   ...[10, 9].map((days) => round(days, 'project', { minutes: 45 })),
 ];
+
+export const GOAL = { level: 'senior', rounds: ['design', 'technical', 'project'], company: 'Acme' };
+
+/** The progress of a learner who sets their plan up at `noon`. */
+export function setUp(goal = {}, minutes = 120, days = 30) {
+  const dated = withInterview(NO_PROGRESS, formatDate(noon + days * DAY), noon);
+  return withDailyMinutes(withGoal(dated, { ...GOAL, ...goal }, noon), minutes, noon);
+}
+
+/** Does a task without a mistake. A review, a story and the closing tasks stay open. */
+export function finish(progress, { kind, items = [], scenario, module }, at: number) {
+  if (kind === 'assessment') return assessed(module.assessment, Infinity, at, progress);
+  const asked = kind === 'check' ? chooseCheckQuestions(progress, PACKS) : [scenario ?? []].flat();
+  const keys = asked.map((each) => questionKey(each.topic, each.question));
+  if (kind === 'solution') return recordSolutionRead(progress, keys[0], at);
+  return [...items, ...keys].reduce((before, key) => {
+    if (key.kind === 'exercise') return recordGrade(before, key, ['a'], [{ id: 'a', state: 'passed' }], at);
+    return key.kind === 'question' ? recordAnswer(before, key, true, at) : setItemDone(before, key, true, at);
+  }, progress);
+}
+
+/** A task's ID without the words that all have, and with its state. */
+export function nameTask({ id, doneAt }): string {
+  return `${id.replace(/\/(?:lesson\/lesson|simulation|exercise|question)/u, '')}${doneAt === undefined ? '' : ' ✓'}`;
+}
