@@ -293,3 +293,45 @@ describe('a thread that version 0.12.0 has stored', () => {
     );
   });
 });
+
+describe("the learner's move", () => {
+  const QUESTION = { kind: 'say', text: ' Why? ', selection: '', model: 'first' };
+  const move = (...events) =>
+    events.reduce((thread, event, index) => thread && advanceThread(thread, event, `request ${index}`), EMPTY_THREAD);
+
+  it('adds a question, with its selection and its page if it has them', () => {
+    const { said, model, awaited, request } = move(QUESTION, {
+      ...QUESTION,
+      selection: 'A lease',
+      page: 'Raft',
+      model: 'second',
+    });
+    const line = { from: 'candidate', text: 'Why?', sketch: '' };
+    assert.deepEqual(said, [line, { ...line, selection: 'A lease', page: 'Raft' }]);
+    assert.deepEqual([model, awaited, request], ['second', { kind: 'reply' }, 'request 1']);
+  });
+
+  it('changes nothing without words, a design to confirm or a reply to ask for', () => {
+    for (const event of [{ ...QUESTION, text: ' ' }, { kind: 'confirm' }, { kind: 'askAgain' }])
+      assert.equal(move(event), undefined);
+  });
+
+  it('confirms a design only before another message', () => {
+    const stated = [
+      QUESTION,
+      { kind: 'replied', request: 'request 0', text: '{"do": "state", "design": "I read."}', brief: PAGE },
+    ];
+    const { said, model } = move(...stated, { kind: 'confirm', model: 'second' });
+    assert.deepEqual(
+      [said.at(-1), model],
+      [{ from: 'candidate', text: 'Yes, run that design.', sketch: '' }, 'second'],
+    );
+    assert.equal(move(...stated, QUESTION, { kind: 'confirm' }), undefined);
+  });
+
+  it('asks again with the chosen model, and each request counts', () => {
+    const sent = { kind: 'sent', tokens: 10 };
+    const { model, request, usage } = move(QUESTION, sent, { kind: 'askAgain', model: 'second' }, sent);
+    assert.deepEqual([model, request, usage], ['second', 'request 2', { requests: 2, tokens: 20 }]);
+  });
+});

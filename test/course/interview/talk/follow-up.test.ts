@@ -1,5 +1,11 @@
 import assert from 'node:assert/strict';
+import * as v from 'valibot';
+import { expectText } from '#harness/expected.ts';
 import { migrate } from '#course/interview/legacy/index.ts';
+import { afterFollowUpStep, afterMove, contextOfFollowUp, tellFollowUp } from '#course/interview/talk/follow-up.ts';
+import { lineOf } from '#course/interview/talk/dialogue.ts';
+import { Conversation } from '#course/interview/talk/conversation.ts';
+import { tellFeedback } from '#course/interview/talk/told-feedback.ts';
 import { listGaps } from '#course/interview/talk/memory.ts';
 import { listTrends } from '#course/interview/trends.ts';
 import { collectMistakes, returningQuestions } from '#course/mistakes/record.ts';
@@ -303,5 +309,163 @@ describe('a gap on a later day', () => {
       { title: 'Numbers', ratings: ['above', null] },
       { title: 'Failures', ratings: ['below', 'meets'] },
     ]);
+  });
+});
+
+describe('the rules of a follow-up', () => {
+  const gaps = [
+    { id: 1, gap: 'Races.', run: 2, redo: 'Again?', ask: 'Elsewhere?', answer: 'With a lock.' },
+    { id: 2, gap: 'Numbers.', run: 1 },
+    { id: 3, gap: 'Caches.', ask: 'Stale?' },
+  ];
+  const followUp = (kind: string, gap?: number, answers: string[] = [], more = {}) => ({
+    kind,
+    gap,
+    at: NOON,
+    said: answers.map((text) => lineOf('candidate', text)),
+    ...more,
+  });
+
+  /** A round that was judged at noon, and the day after it. */
+  function roundWith(followUps: object[], more = {}) {
+    const said = [lineOf('candidate', 'My design.')];
+    const stored = { model, level: 'senior', said, board: 'LR', feedback: { text: 'No.', at: NOON, gaps }, followUps };
+    const conversation = { ...v.parse(Conversation, stored), ...more };
+    return { state: { conversation }, context: { now: NOON + DAY }, set: {}, dialogueContext: { faced: [] } };
+  }
+
+  const tell = ({ kind, gap = '', said, isLeft, awaited }): string =>
+    [`${kind}${gap}`, ...said.map(({ text }) => text), isLeft && 'left', awaited && '…'].filter(Boolean).join(' ');
+  const move = (event: object, ...followUps) => afterMove(roundWith(followUps), event)?.followUps.map(tell);
+
+  it('add a message to the open redo or the last questions, and else begin new questions', () => {
+    const say = (...followUps) => move({ kind: 'discuss', text: ' Why? ' }, ...followUps);
+    assert.deepEqual(say(followUp('ask', undefined, ['A.']), followUp('redo', 1, ['B.'])), [
+      'ask A.',
+      'redo1 B. Why? …',
+    ]);
+    assert.deepEqual(say(followUp('ask', undefined, ['A.'])), ['ask A. Why? …']);
+    assert.deepEqual(say(followUp('redo', 1, ['B.'], { isLeft: true })), ['redo1 B. left', 'ask Why? …']);
+    const [{ shown }] = afterMove(roundWith([followUp('ask', undefined, [], { shown: 1 })]), {
+      kind: 'discuss',
+      text: 'Why?',
+    }).followUps;
+    assert.equal(shown, undefined);
+  });
+
+  it('ignore an empty message, an unknown gap, the open redo, and any move before the feedback', () => {
+    assert.equal(move({ kind: 'discuss', text: ' ' }), undefined);
+    assert.equal(move({ kind: 'redo', gap: 9 }), undefined);
+    assert.equal(move({ kind: 'redo', gap: 1 }, followUp('redo', 1)), undefined);
+    assert.equal(move({ kind: 'leaveRedo' }, followUp('ask')), undefined);
+    assert.equal(afterMove(roundWith([], { feedback: undefined }), { kind: 'discuss', text: 'Why?' }), undefined);
+  });
+
+  it('leave the open redo for another gap, or for a retest of the same one', () => {
+    const begun = followUp('redo', 1, ['B.'], { awaited: { kind: 'reply' } });
+    assert.deepEqual(move({ kind: 'redo', gap: 2 }, begun), ['redo1 B. left', 'redo2 …']);
+    assert.deepEqual(move({ kind: 'redo', gap: 1, isRetest: true }, begun), ['redo1 B. left', 'retest1 Elsewhere?']);
+  });
+
+  it("put a gap's new situation only until it has had an answer", () => {
+    const retest = (earlier) => move({ kind: 'redo', gap: 1, isRetest: true }, earlier).at(-1);
+    const left = (kind: string, gap: number) => followUp(kind, gap, ['B.'], { isLeft: true });
+    assert.deepEqual([left('retest', 3), left('redo', 1), left('retest', 1)].map(retest), [
+      'retest1 Elsewhere?',
+      'retest1 Elsewhere?',
+      'retest1 …',
+    ]);
+  });
+
+  it('date a retest by the round if its feedback has no time, and give up feedback that is still awaited', () => {
+    const round = roundWith([], { feedback: { gaps }, awaited: { kind: 'feedback' } });
+    const after = (since: number) => afterMove({ ...round, set: { since } }, { kind: 'redo', gap: 1, isRetest: true });
+    assert.deepEqual(
+      [NOON, NOON + DAY].map((since) => after(since).followUps[0].kind),
+      ['retest', 'redo'],
+    );
+    assert.deepEqual([after(NOON).awaited, after(NOON).followUps[0].at], [undefined, NOON + DAY]);
+  });
+
+  function replyIn(last: object, text: string, { kind = 'replied', corrections = [] } = {}) {
+    const round = roundWith([followUp('ask'), { ...last, awaited: { kind: 'reply' }, request: 'a' }], { corrections });
+    return afterFollowUpStep(round, { kind, request: 'a', text });
+  }
+  const judging = (...outcomes: string[]): string =>
+    outcomes.map((outcome) => JSON.stringify({ do: 'judge', outcome })).join('\n');
+
+  it('take the last outcome of a whole reply, even without words, but only after an answer in a redo', () => {
+    const outcomeOf = (...given) => replyIn(...given)?.followUps[1].outcome;
+    const answered = followUp('redo', 1, ['B.']);
+    assert.equal(outcomeOf(answered, judging('meets', ' Not Yet ', 'perhaps')), 'not yet');
+    assert.equal(outcomeOf(answered, `Yes. ${judging('meets')}`, { kind: 'stopped' }), undefined);
+    for (const other of [followUp('redo', 1), followUp('ask', undefined, ['Why?'])])
+      assert.equal(outcomeOf(other, `Yes. ${judging('meets')}`), undefined);
+    assert.equal(replyIn(answered, judging('perhaps')), undefined);
+  });
+
+  it('add corrections to the earlier ones, and speak them if the reply has no words', () => {
+    const conceded = [{ point: 2, text: 'One.' }, { text: ' ' }, { text: 'Two.' }].map((each) =>
+      JSON.stringify({ do: 'concede', ...each }),
+    );
+    const { corrections, followUps } = replyIn(followUp('ask', undefined, ['Why?']), conceded.join('\n'), {
+      corrections: ['earlier'],
+    });
+    const [one, two] = [
+      [2, 'One.'],
+      [undefined, 'Two.'],
+    ].map(([gap, text]) => ({ gap, text, isWithdrawn: false, retracted: [] }));
+    assert.deepEqual(
+      [corrections, followUps.map(tell)],
+      [
+        ['earlier', one, two],
+        ['ask', 'ask Why? One. Two.'],
+      ],
+    );
+  });
+
+  it('give the last one the round, the feedback and the others as its context, but a retest only their runs', () => {
+    const round = roundWith([followUp('ask', undefined, ['Why?']), followUp('redo', 2, ['B.'])]);
+    const { conversation } = round.state;
+    const notes = (): string[] => contextOfFollowUp(round).earlier.said.map(({ from, text }) => `${from}: ${text}`);
+    assert.deepEqual(notes(), [
+      'candidate: My design.',
+      `note: The interview is over, and the candidate has read this feedback of yours:\n\n${tellFeedback(conversation)}\n`,
+      'note: The candidate asks about your feedback.',
+      'candidate: Why?',
+      'note: The candidate answers a question again, for this gap: Numbers.',
+    ]);
+    assert.equal(contextOfFollowUp(round).board, 'LR');
+    conversation.followUps.push(followUp('retest', 1));
+    for (const [index, each] of [conversation, ...conversation.followUps].entries())
+      Object.assign(each, { runs: [{ number: index }], dropped: [index] });
+    const { earlier, ...others } = contextOfFollowUp(round);
+    assert.match(notes().join('|'), /^note: On a later day, [^|]*: Races\.$/u);
+    assert.deepEqual(
+      [earlier.runs.map(({ number }) => number), earlier.dropped, others],
+      [[0, 1, 2], [0, 1, 2], { faced: [], board: '' }],
+    );
+  });
+
+  it("tell the model the task that fits the follow-up's state", () => {
+    const runs = ['held', 'broke'].map((outcome, index) => ({ number: index + 1, result: { outcome } }));
+    const attempts = { said: Array.from({ length: 3 }, () => ({ from: 'interviewer', text: '', action: '{}' })) };
+    const tasks = Object.entries({
+      questions: [followUp('ask')],
+      'questions after three attempts at a run': [followUp('ask', undefined, [], attempts)],
+      'the same after a behavioral round': [followUp('ask', undefined, [], attempts), 'behavioral'],
+      'a redo without a question': [followUp('redo', 2)],
+      "a redo with only the new situation's question": [followUp('redo', 3)],
+      'a first answer, after a run that broke': [followUp('redo', 1, ['A.'])],
+      'a second answer, after its own run': [followUp('redo', 1, ['A.', 'B.'], { runs })],
+      'a third answer, after a run that held': [followUp('redo', 2, ['A.', 'B.', 'C.'])],
+      'a retest without a question': [followUp('retest', 1)],
+      'a retest with a strong answer': [followUp('retest', 1, ['A.'])],
+      'a retest without one': [followUp('retest', 2, ['A.', 'B.'])],
+    }).map(([name, [last, round = 'design']]) => {
+      const followUps = [followUp('ask'), { runs: [], ...last }];
+      return `=== ${name}\n${tellFollowUp({ round, feedback: { gaps }, runs, followUps }, 'The guide.')}\n`;
+    });
+    return expectText(new URL('./follow-up.txt', import.meta.url), tasks);
   });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { explainUnread } from '#course/interview/replies.ts';
-import { readReply } from '#course/interview/talk/reply.ts';
+import { nameOfAction, readReply } from '#course/interview/talk/reply.ts';
 
 const END = '{"do": "end"}';
 const read = (text: string) => {
@@ -17,6 +17,10 @@ describe('a command', () => {
     'with a brace too many': `Thanks.\n${END}}`,
     'before the words': `${END}\nThanks.`,
     'with a bare key': 'Thanks.\n{do: "end"}',
+    'in a fence of tildes': `Thanks.\n~~~\n${END}\n~~~`,
+    'in a fence that is never closed': `Thanks.\n\`\`\`json\n${END}\n\``,
+    'after a stray backtick': `Thanks. \`${END}`,
+    'before a stray period': `Thanks.\n${END}.`,
   };
   for (const [name, text] of Object.entries(forms))
     it(`is read ${name}`, () => assert.deepEqual(read(text), ['Thanks.', { do: 'end' }]));
@@ -30,6 +34,25 @@ describe('a command', () => {
     for (const cut of ['{"d', '{"do": "race", "tables": [{name: "seat"}', `${END} {"do": "ra`])
       assert.deepEqual(read(`So. ${cut}`), ['So.', explainUnread({ isCut: true })]);
     assert.deepEqual(read(`So. ${END} ${END}`), ['So.', 'Send one action at a time.']);
+  });
+
+  it('parts the words around it into paragraphs, and leaves them their own braces and backticks', () => {
+    assert.deepEqual(read(`} Before. ${END} } After. \``), ['} Before.\n\nAfter. `', { do: 'end' }]);
+    assert.equal(readReply('Use `', true).words, 'Use');
+  });
+
+  it("has a name only if it's the one action, and can be read", () =>
+    assert.deepEqual(
+      [END, 'Words.', '{"do": "mark"}', `${END} ${END}`, '{"do": "en'].map((text) => nameOfAction(readReply(text))),
+      ['end', undefined, undefined, undefined, undefined],
+    ));
+
+  it('counts in a fence only if nothing but commands follow, and the fence has nothing else', () => {
+    const fenced = (text: string): string => `\`\`\`\n${text}\n\`\`\``;
+    const [judge, mixed] = ['{"do": "judge"}', fenced(`${END}\n{"seat": 1}`)];
+    assert.deepEqual(read(`So.\n${fenced(END)}\n${judge}\n${fenced(judge)}`), ['So.', { do: 'end' }]);
+    assert.deepEqual(read(`${fenced(END)}\n${judge}\nSo.`), [`${fenced(END)}\n\nSo.`, undefined]);
+    assert.deepEqual(read(mixed), [mixed, undefined]);
   });
 
   it('can stand beside those that only record an opinion', () =>

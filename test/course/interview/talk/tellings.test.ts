@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { STORIES } from '#course/experience/work.ts';
 import { migrate } from '#course/interview/legacy/index.ts';
+import { findRetold, findSaved, viewOfTellings } from '#course/interview/talk/tellings.ts';
 import { STORY } from '../../experience/invented.ts';
 import { open } from '../box-office.ts';
 import { startRound } from './talked.ts';
@@ -35,4 +36,39 @@ describe('a telling that was saved', () => {
       stories.pop();
       assert.deepEqual(shown()[0], [false, true]);
     });
+});
+
+describe("a telling's story in the bank", () => {
+  const bank = [storyOf(3, 'Another one.'), storyOf(5, TELLING.result), storyOf(7, 'Edited.')];
+
+  it('is the one that it was saved as, by its title or its id, or else one with all of its words', () => {
+    const savedAs = (telling, ...savedTellings) => findSaved(telling, { savedTellings }, bank)?.at;
+    const other = { title: 'Other', story: 3 };
+    assert.equal(savedAs(TELLING, other, { title: TELLING.title, story: 7 }), 7);
+    assert.equal(savedAs({ ...TELLING, story: 7 }, other, { title: 'An earlier title', story: 7 }), 7);
+    assert.equal(savedAs(TELLING, other), 5);
+    assert.equal(savedAs({ ...TELLING, task: 'Another task.' }, other), undefined);
+  });
+
+  it('is replaced only if the interviewer was told about it', () =>
+    assert.deepEqual(
+      [{ recalled: [] }, { story: 7 }, { story: 3 }, {}].map(
+        (known) => findRetold({ ...TELLING, story: 7 }, known, bank)?.at,
+      ),
+      [7, 7, undefined, undefined],
+    ));
+
+  it('shows as edited once its words differ, and names the story that it would replace', () => {
+    const tellings = [TELLING, { ...STORY, title: 'Saved' }, { ...STORY, title: 'Retold', story: 3 }];
+    const conversation = { feedback: { tellings }, recalled: [], savedTellings: [{ title: 'Saved', story: 7 }] };
+    const shown = viewOfTellings({ state: { conversation }, context: { readBackground: () => ({ stories: bank }) } });
+    assert.deepEqual(
+      shown.map(({ isSaved, isEdited, replaces }) => [isSaved, isEdited, replaces]),
+      [
+        [true, false, null],
+        [true, true, null],
+        [false, false, 'Mine'],
+      ],
+    );
+  });
 });
