@@ -13,12 +13,16 @@ import { recordingsFolder } from './recordings.ts';
 import type { Step } from './selection.ts';
 import { TypeChecker, type Scope } from './type-checker.ts';
 
+/** This helper takes seconds to parse the built-in course, so it stays loaded unless a change can reach it. */
+const COURSE_LOADER = 'test/course/pack/loaded.ts';
+
 export class Copy {
   private readonly folder = mkdtempSync(path.join(tmpdir(), 'mutants-'));
   private readonly env = { ...process.env, NODE_COMPILE_CACHE: this.at('.vscode-test/compiled') };
   private readonly panels = new PanelBuilds(this.folder);
   private readonly player = new Player(this.folder, this.env);
-  private readonly product = [...filesIn('src'), ...filesIn('webviews')];
+  private readonly reachable = [...filesIn('src'), ...filesIn('webviews'), COURSE_LOADER];
+  private readonly tests = filesIn('test').filter((file) => file !== COURSE_LOADER);
   private types: TypeChecker | undefined;
   private changed: string | undefined;
 
@@ -60,8 +64,8 @@ export class Copy {
     } catch {
       return { file: first.file };
     }
-    const outdated = this.changed === undefined ? [] : [...findDependents(this.changed, this.product)];
-    return this.player.firstFailure({ steps, outdated });
+    const reached = this.changed === undefined ? [] : findDependents(this.changed, this.reachable);
+    return this.player.firstFailure({ steps, outdated: [...reached, ...this.tests] });
   }
 
   /** The next tests run in a new process. */

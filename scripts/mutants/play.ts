@@ -14,7 +14,7 @@ import { allow } from '../lib/watchdog.ts';
 
 export interface Plan {
   readonly steps: readonly Step[];
-  /** The changed file, and all that lead to it. */
+  /** The files to load anew: the changed one, all that lead to it, and those of the tests. */
   readonly outdated: readonly string[];
 }
 

@@ -10,7 +10,7 @@ registerHooks({
   resolve(specifier, context, next) {
     const found = next(specifier, context);
     const [file = '', query] = found.url.slice(rootUrl.length).split('?');
-    if (!found.url.startsWith(rootUrl) || !(file.startsWith('test/') || outdated.has(file))) return found;
+    if (!found.url.startsWith(rootUrl) || !outdated.has(file)) return found;
     // Node knows a module by its whole URL.
     return { ...found, url: `${rootUrl}${file}?${query === undefined ? '' : `${query}&`}round=${round}` };
   },
@@ -22,7 +22,7 @@ registerHooks({
   },
 });
 
-/** From now on, imports get new instances of these files, and of all files of tests. */
+/** From now on, imports get new instances of these files. */
 export function reload(files: readonly string[]): void {
   [round, outdated] = [round + 1, new Set(files)];
 }
