@@ -22,7 +22,10 @@ export interface Plan {
   /** Whether a task of an earlier day is still open. Without a date, none is. */
   readonly isBehind: boolean;
   readonly minutesPerDay: number;
-  /** Where today is in the plan, as in "Day 3 of 21" or "Week 2 of 5". The count starts at 1. */
+  /**
+   * Where today is in the plan, as in "Day 3 of 21" or "Week 2 of 5". The count starts at 1, and passes the total on the
+   * day of the interview.
+   */
   readonly position: {
     readonly unit: 'day' | 'week';
     readonly current: number;

@@ -185,7 +185,7 @@ export class TopicTasks {
     if (!usual) return [];
     const tasks = [usual, ...all].flatMap((question) => this.buildSpokenTask(topic, question));
     const [first] = tasks.toSorted(
-      (one, other) => (closedAt(this.progress, one) ?? Infinity) - (closedAt(this.progress, other) ?? Infinity) || 0,
+      (one, other) => (closedAt(this.progress, one) ?? Infinity) - (closedAt(this.progress, other) ?? Infinity),
     );
     return [{ ...first!, id: `say/${topic.packId}/${topic.topicId}` }];
   }

@@ -2,6 +2,7 @@
 import { namesOf } from '#engine/sim/names.ts';
 import type { Node } from '#engine/sim/node.ts';
 import type { Run } from '#engine/sim/run.ts';
+import { counted } from '#shared/util/numbers.ts';
 import type { Setting } from '../scenario/setting.ts';
 import { getMoment } from '../sessions/picture.ts';
 import { tellLog } from '../sessions/tell-log.ts';
@@ -38,7 +39,7 @@ export function describeStates(
     const situation = definition.situation?.(getMoment(definition, { values, system, run }, step));
     return [
       ...told.slice(0, MAX_NODES),
-      ...(told.length > MAX_NODES ? [`and ${told.length - MAX_NODES} more nodes`] : []),
+      ...(told.length > MAX_NODES ? [`and ${counted(told.length - MAX_NODES, 'more node')}`] : []),
       ...(situation?.explanation ? [`The player says: ${situation.explanation}`] : []),
     ];
   };

@@ -30,7 +30,7 @@ describe('the states of the nodes in a what-if', () => {
     const lastLines = (count: number): string[] => statesOf(Array(count).fill(1))(0).slice(15);
     assert.deepEqual([16, 17, 20].map(lastLines), [
       ['n15 (server): holds 1'],
-      ['n15 (server): holds 1', 'and 1 more nodes'],
+      ['n15 (server): holds 1', 'and 1 more node'],
       ['n15 (server): holds 1', 'and 4 more nodes'],
     ]);
   });

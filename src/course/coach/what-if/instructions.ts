@@ -91,6 +91,6 @@ function tellScreen(screen: RunSoFar | string): string {
     return `The run on their screen can't be continued. ${screen} If they ask for a what-if of it, tell them so. You can still begin a new run of one of the simulations, and must then say that it's not theirs.`;
   const lines = screen.text.split('\n').filter((line) => line !== '' && !/^(?:scenario|until) /u.test(line));
   const left = lines.length - KEPT_LINES.first - KEPT_LINES.last;
-  const kept = left > 0 ? lines.toSpliced(KEPT_LINES.first, left, `// ${left} lines are left out`) : lines;
+  const kept = left > 1 ? lines.toSpliced(KEPT_LINES.first, left, `// ${left} lines are left out`) : lines;
   return `# The run on their screen\n\n"from": "screen" continues this scenario at ${formatTime(screen.time)}.\n\n${quotedFromCourse(kept.join('\n'))}`;
 }

@@ -10,6 +10,7 @@ import type { VsCode } from '../host.ts';
 import { deleteRounds, type DeletionServices, type InterviewPanels } from './deleted-rounds.ts';
 import { changeVersions, versionsOf } from './earlier-versions.ts';
 import { listFinishedRounds, listProjects } from './lists.ts';
+import { FinishedWork } from './passages.ts';
 
 /** The question that such an interview poses. No other question came with a drawing. */
 const Posed = v.object({ prompt: v.string(), design: v.pipe(v.string(), v.nonEmpty()) });
@@ -44,7 +45,7 @@ export function findProjectCopies(
   const hasCopy = (data: unknown): boolean => listPosed(data).some(isCopy) || isRoundAbout(data, at);
   const finished = listFinishedRounds(documents).flatMap((round) => (hasCopy(round) ? round.at : []));
   const listDrafts = (): string[] => drafts.keys().filter((key) => hasCopy(drafts.get(key)));
-  const unfinished = listDrafts().filter((key) => !v.is(v.object({ finished: v.unknown() }), drafts.get(key)));
+  const unfinished = listDrafts().filter((key) => !v.is(FinishedWork, drafts.get(key)));
   return {
     warning: warnOf(vscode, finished.length + unfinished.length),
     async remove() {

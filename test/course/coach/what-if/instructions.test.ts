@@ -53,9 +53,9 @@ describe('the instructions for a run', () => {
       const { moment } = tell({ screen: screenWith(Array.from({ length }, (_, line) => line + 1).join('\n')) });
       return moment.split('\n» ').slice(30, 33);
     };
-    assert.deepEqual([80, 81, 90].map(around30), [
+    assert.deepEqual([81, 82, 90].map(around30), [
       ['30', '31', '32'],
-      ['30', '// 1 lines are left out', '32'],
+      ['30', '// 2 lines are left out', '33'],
       ['30', '// 10 lines are left out', '41'],
     ]);
   });
