@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { designDrillsOf } from '#course/pack/design-drills/offered.ts';
 import { buildCoursePlan } from '#course/plan/course-plan.ts';
+import { addDrills, buildPlannedDrill, listDrillTasks } from '#course/plan/drills.ts';
 import { buildInterviewPlan } from '#course/plan/interview-plan.ts';
 import { listSkipKeys } from '#course/plan/task.ts';
 import { drillKey } from '#course/progress/design-drills.ts';
@@ -9,6 +10,7 @@ import { withDailyMinutes, withGoal } from '#course/progress/preparation.ts';
 import { recordAnswer, NO_PROGRESS, withInterview } from '#course/progress/progress.ts';
 import { corePack } from '../pack/loaded.ts';
 import { DAY, mockWith, noon } from '../practice/topics.ts';
+import { PACKS } from './two-packs.ts';
 
 describe('the design drills of a plan', () => {
   const dated = withInterview(NO_PROGRESS, '2026-01-26', noon - 1);
@@ -94,5 +96,51 @@ describe('the design drills of a plan', () => {
     const ofCourse = (progress) => drillsIn(buildCoursePlan({ progress, past: [] }, packs, noon)).filter(Boolean);
     assert.deepEqual(ofCourse(NO_PROGRESS), []);
     assert.equal(ofCourse(play(NO_PROGRESS, designDrillsOf(packs)[0], false, noon - 2 * DAY)).length, 1);
+  });
+});
+
+describe('a spare drill', () => {
+  const packs = PACKS.slice(0, 1);
+  const drills = designDrillsOf(packs);
+  const [first] = drills;
+  const MORNING = noon - DAY / 2;
+  const played = (right: boolean, at: number, before = NO_PROGRESS) => recordAnswer(before, drillKey(first), right, at);
+  /** The spare drill of each day, if the learner has skipped all but the first. */
+  const spareOn = (days, progress = NO_PROGRESS): string[] => {
+    const learner = { progress: recordSkips(progress, drills.slice(1).map(drillKey), 1), past: [] };
+    return addDrills(days, learner, packs, noon, () => true).map(
+      (tasks) => tasks.find(({ isSpare }) => isSpare)?.id.split('/')[0] ?? '-',
+    );
+  };
+
+  it("is done by today's first play, as a new drill and as a returning one", () => {
+    const progress = [MORNING - 1, MORNING, noon].reduce((before, at) => played(false, at, before), NO_PROGRESS);
+    const tasks = listDrillTasks(progress, packs, noon).filter(({ drill }) => drill === first);
+    assert.deepEqual(
+      tasks.map(({ isReturn, doneAt }) => [isReturn, doneAt]),
+      [
+        [false, MORNING],
+        [true, MORNING],
+      ],
+    );
+  });
+
+  it('returns two days after a miss, and three weeks after it was solved', () => {
+    assert.deepEqual(spareOn([[], [], []], played(false, noon - DAY)), ['-', 'missed-drill', '-']);
+    assert.deepEqual(spareOn([[], [], []], played(true, noon - 20 * DAY)), ['-', 'drill', '-']);
+  });
+
+  it('waits for the mock on its design, and for no other', () => {
+    const mockOn = (questionId: string) => ({ kind: 'mock', scenario: { question: { questionId } } });
+    assert.deepEqual(spareOn([[], [mockOn(first.questionId)], [mockOn('other')]]), ['-', '-', 'drill']);
+  });
+
+  it('leaves its problem to the syllabus', () =>
+    assert.deepEqual(spareOn([[], [buildPlannedDrill(NO_PROGRESS, first)], []]), ['-', '-', '-']));
+
+  it('is not offered on a day on which the learner has played another', () => {
+    const after = (at: number) =>
+      addDrills([[]], { progress: played(true, at), past: [] }, packs, noon, () => true)[0].length;
+    assert.deepEqual([MORNING - 1, MORNING].map(after), [1, 0]);
   });
 });

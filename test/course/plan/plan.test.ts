@@ -58,6 +58,7 @@ function* follow(progress, days: string[][], work = {}) {
     for (const move of moves) progress = MOVES[move](progress, plan, now + 1);
     const evening = buildPlan(learner(), packs, now + 2, list.ids);
     yield `The learner ${moves.join(', ') || 'does nothing'}. Waiting would lose ${countLostByWaiting(evening, learner(), packs, now + 2)}.`;
+    yield `Another computer would list: ${listOf(planAroundToday(learner(), packs, now + 2, undefined).plan.days[0])}`;
     yield* describePlan(evening);
   }
 }

@@ -60,6 +60,18 @@ describe('the baseline of a plan', () => {
   it('has one mock a day, however long the day is', () =>
     assert.deepEqual(show(baseline([session(1, 'm50'), session(2, 'mm50')], 2, 200)), ['0: m50', '1: mm50']));
 
+  it('gives the day of the dress rehearsal only what fits beside it, and no other mock', () => {
+    const roomy = { ...period(1), roomOn: () => 50 };
+    const lay = (name: string) => show(chooseBaseline(listSlots([session(1, 'a50'), session(2, name)]), roomy)).at(-1);
+    assert.deepEqual(['b50', 'b51', 'm50'].map(lay), ['1: b50', '0: a50', '0: a50']);
+  });
+
+  it('begins another theme on a short day if half of it is left', () =>
+    assert.deepEqual(
+      ['a15', 'a16'].map((first) => show(baseline([session(1, first), session(1, 'b5')], 2, 30)).length),
+      [1, 2],
+    ));
+
   it('has no mock without the one before it', () =>
     assert.deepEqual(show(baseline([session(9, 'm50'), session(1, 'mm50'), session(2, 'a50')], 1)), ['0: a50']));
 
@@ -131,6 +143,12 @@ describe('a short task that is put back', () => {
       '2: b25 c25',
     ]));
 
+  it('keeps its place in the order if it belongs to a series', () =>
+    assert.deepEqual(keep([session(1, 'a45'), session(2, 'b25 c25'), session(3, 'd40 m4')], 'm4'), [
+      '1: a45',
+      '2: b25 m4',
+    ]));
+
   it('takes the place of one task, and not of its whole session', () =>
     assert.deepEqual(keep([session(1, 'a50'), session(2, 'b20 c20 f10'), session(3, 'd40 e4')], 'e4'), [
       '1: a50',
@@ -175,6 +193,24 @@ describe('an addition to a baseline', () => {
       ['d50', 2],
     ])
       assert.deepEqual(add(sessions, addition), ['0: a50', '1: b50', '2: c50']);
+  });
+
+  it('changes nothing if its task was done before, and needs no room for work that was done ahead', () => {
+    const after = (done: string, doneAt: number) => {
+      const slots = listSlots(sessions).map((slot) =>
+        slot.task.id === done ? { ...slot, task: { ...slot.task, doneAt } } : slot,
+      );
+      const progress = withWanted(NO_PROGRESS, [task('d50')], 1);
+      return show(applyAdditions(chooseBaseline(slots, period(3)), slots, progress, (at) => period(3, at))).slice(1);
+    };
+    assert.deepEqual(
+      [after('d50', 0), after('d50', 1), after('c50', 0)],
+      [
+        ['1: b50', '2: c50'],
+        ['1: d50', '2: c50'],
+        ['1: b50', '2: c50 d50'],
+      ],
+    );
   });
 
   it('takes the place of an extra first, and that of a round last', () => {

@@ -86,7 +86,12 @@ describe('the sessions for each goal', () => {
       'two packs, a design round, 30 hours': [[written, PACKS[1]], { rounds: ['design'], company: '' }, 30],
       'every round at Acme, 31 hours': [[written], everyRound, 31],
       'every round, without a syllabus': [[{ ...core, syllabus: undefined }], everyRound, 30],
-      'no design round': [[written], { rounds: ['technical'], level: 'mid', company: '' }, 30],
+      'no design round': [[written], { rounds: ['technical'], company: '' }, 30],
+      'a level that the first evening and a topic are not for': [
+        [written],
+        { rounds: ['design'], level: 'principal' },
+        30,
+      ],
     });
     return expectText(new URL('./sessions.txt', import.meta.url), goals.values().flatMap(describeSessions));
   });

@@ -48,6 +48,29 @@ describe("the copies of a learner's files in VS Code's state", () => {
     assert.equal(files.writtenAt('c'), 5000);
   });
 
+  it('keep the time of the edit apart from that of the write', async () => {
+    const old = container('old');
+    old.files.restore('a', 'A', 2000, 1500);
+    await old.kept.catchUp();
+    const { files, kept } = container('new', { a: 1000 });
+    assert.deepEqual([kept.changedAt('a'), kept.writtenAt('a')], [1500, 2000]);
+    await files.update('a', undefined);
+    await kept.catchUp();
+    assert.deepEqual([files.changedAt('a'), files.writtenAt('a')], [1500, 2000]);
+    files.restore('a', 'B', 3000, 2500);
+    assert.deepEqual([kept.changedAt('a'), kept.writtenAt('a')], [2500, 3000]);
+  });
+
+  it('remember the last removal of each of the latest 300 keys', async () => {
+    const section = new Backup(state, 230_000).section('answers', () => 0);
+    for (let at = 0; at <= 301; at++) await section.recordRemoval({ key: String(Math.min(at, 300)), at });
+    const removals = section.removals();
+    assert.deepEqual(
+      [removals.length, removals[0], removals.at(-1)],
+      [300, { key: '1', at: 1 }, { key: '300', at: 301 }],
+    );
+  });
+
   it('are updated from later files', async () => {
     await (await rebuiltContainer()).kept.catchUp();
     assert.deepEqual(container('empty').values(), ['a in new', 'b in old', 'c in old']);

@@ -1,5 +1,6 @@
 /** What a deleted round leaves in the progress, in Practice and in exports. */
 import assert from 'node:assert/strict';
+import { FORMER_ROUNDS } from '#course/interview/legacy/past/index.ts';
 import { FINISHED_ROUNDS } from '#course/interview/past.ts';
 import { listCountedMocks } from '#course/plan/mocks.ts';
 import { designScenarios } from '#course/practice/interview.ts';
@@ -172,6 +173,13 @@ describe('a round whose deletion is recorded', () => {
       );
       assert.doesNotMatch(exports(), /Acme/u);
     }
+  });
+
+  it('takes its record in the format of an earlier version along, and no other', async () => {
+    const { remove, storage } = learnerAt();
+    for (const at of [5, 6]) await storage.answers.update(FORMER_ROUNDS.keyOf(at), JSON.stringify({ at, asked: [] }));
+    await remove(5);
+    assert.deepEqual(storage.answers.keys(), [FORMER_ROUNDS.keyOf(6)]);
   });
 
   it("isn't scrubbed out of a round that can't be read", async () => {
