@@ -105,8 +105,8 @@ function clean(data: unknown, isDeleted: IsDeleted): unknown {
   // Without any state, a restored tab would fall back on the copy that VS Code has kept.
   if (v.is(Panel, panel) && isDeleted(panel.saved.set.since)) return { finished: {} };
   const isKept = (gap: unknown): boolean => !v.is(RecalledGap, gap) || !isDeleted(gap.at);
-  // A finished round is stored as JSON text.
-  const plain = typeof data === 'string' ? v.safeParse(Json, data).output : data;
+  // A finished round is stored as JSON text. Any other value comes out of the parser as it is.
+  const plain = v.safeParse(Json, data).output;
   const cleaned = JSON.stringify(plain, (key, value: unknown) => {
     if (['recalled', 'repaired', 'repeats'].includes(key) && v.is(v.array(v.unknown()), value))
       return value.filter(isKept);

@@ -110,11 +110,11 @@ function withoutAnswers(
   stores: TextStores,
   text: Text,
   isPast: boolean,
-): { value: unknown; stored?: Promise<unknown> } {
+): { value: unknown; stored?: Promise<unknown> | undefined } {
   const { key, value, changedAt } = text;
   if (v.is(FinishedWork, value)) {
     const { value: finished, stored } = withoutAnswers(stores, { ...text, value: value.finished }, true);
-    return { value: { finished }, ...(stored && { stored }) };
+    return { value: { finished }, stored };
   }
   if (!v.is(Page, value)) return { value };
   const { page, stored } = migrateQuestionPage(stores, value, {
