@@ -1,5 +1,4 @@
 /** Follows learners through small plans, as they keep up, fall behind, skip and add. */
-import { buildPlan } from '#course/plan/plan.ts';
 import { listSkipKeys, withWanted } from '#course/plan/task.ts';
 import { planAroundToday } from '#course/plan/today.ts';
 import { countLostByWaiting } from '#course/plan/waiting.ts';
@@ -10,7 +9,7 @@ import { expectText } from '#harness/expected.ts';
 import { DAY, noon } from '../practice/topics.ts';
 import { finish, nameTask, PACKS, setUp, WORK } from './two-packs.ts';
 
-const packs = PACKS.slice(0, 1);
+const ONE_PACK = PACKS.slice(0, 1);
 const listOf = (tasks): string => tasks.map((task) => nameTask(task).replace('core/', '')).join(', ');
 
 /** What a learner can do with a day's plan. */
@@ -35,6 +34,9 @@ const MOVES = {
   "skips tomorrow's last task": (progress, { days }, at) =>
     recordSkips(progress, listSkipKeys(days[1].findLast(({ isSpare }) => !isSpare)), at),
   'puts a task back': (progress, { dropped }, at) => withWanted(progress, dropped.slice(0, 1), at),
+  'takes more time': (progress, { minutesPerDay }, at) => withDailyMinutes(progress, minutesPerDay + 30, at),
+  'adds an exercise': (progress, { leftOut }, at) =>
+    withWanted(progress, [leftOut.find(({ kind }) => kind === 'build')], at),
   'adds a task': (progress, { leftOut }, at) =>
     withWanted(progress, leftOut.filter(({ items }) => items).slice(0, 1), at),
 };
@@ -49,14 +51,14 @@ function* describePlan({ position, days, themes, path, isBehind, ...lists }) {
 }
 
 /** @param days the moves of each day */
-function* follow(progress, days: string[][], work = {}) {
+function* follow(progress, days: string[][], work = {}, packs = ONE_PACK) {
   for (const [day, moves] of days.entries()) {
     const now = noon + day * DAY + 1;
     const learner = () => ({ progress, past: [], ...work });
     const { plan, list } = planAroundToday(learner(), packs, now, undefined);
     yield `\n=== Day ${day + 1} begins with: ${listOf(plan.days[0])}`;
     for (const move of moves) progress = MOVES[move](progress, plan, now + 1);
-    const evening = buildPlan(learner(), packs, now + 2, list.ids);
+    const evening = planAroundToday(learner(), packs, now + 2, list).plan;
     yield `The learner ${moves.join(', ') || 'does nothing'}. Waiting would lose ${countLostByWaiting(evening, learner(), packs, now + 2)}.`;
     yield `Another computer would list: ${listOf(planAroundToday(learner(), packs, now + 2, undefined).plan.days[0])}`;
     yield* describePlan(evening);
@@ -85,6 +87,26 @@ describe("a learner's plan", () => {
         WORK,
       ),
     ));
+
+  it('ends with stories and the dress rehearsal, which they take or miss', () => {
+    const start = setUp({ rounds: ['design', 'behavioral'], company: '' }, 60, 4);
+    const DOES = ['does the list'];
+    return expect('short', [...follow(start, [DOES, DOES, DOES, []]), ...follow(start, [[], DOES, [], DOES, []])]);
+  });
+
+  it('splits a long exercise that they add, and begins anew when they change their time', () => {
+    const [basics, ...others] = PACKS[0].modules;
+    const topics = basics.topics.map((each) => ({
+      ...each,
+      exercises: each.exercises.map((one) => ({ ...one, minutes: 2 * one.minutes })),
+    }));
+    const longer = [{ ...PACKS[0], modules: [{ ...basics, topics }, ...others] }];
+    const start = setUp({ rounds: ['technical'], company: '' }, 45, 8);
+    return expect(
+      'changed',
+      follow(start, [['does the list', 'adds an exercise'], ['does the list'], ['takes more time'], []], {}, longer),
+    );
+  });
 
   it('keeps its days if they have time to spare', () =>
     expect(

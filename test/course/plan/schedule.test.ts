@@ -51,6 +51,15 @@ describe('the baseline of a plan', () => {
   it('leaves out the extras that would make a session longer than a day', () =>
     assert.deepEqual(show(baseline([session(1, 'a40', 'b10 c1'), session(2, 'd50')], 2)), ['0: a40 b10', '1: d50']));
 
+  it('keeps a session whose only task is an extra that is longer than a day', () =>
+    assert.deepEqual(show(baseline([{ ...session(1, 'a1', 'b60'), tasks: [] }], 1)), ['0: b60']));
+
+  it("measures only the first session against the first day's room", () => {
+    const slots = listSlots([session(1, 'a50', 'b10'), session(2, 'c50', 'd10')]);
+    const roomOn = (day: number): number => [60, 50, 50][day] ?? 0;
+    assert.deepEqual(show(chooseBaseline(slots, { ...period(3), roomOn })), ['0: a50 b10', '1: c50']);
+  });
+
   it('keeps the extras of a session that takes two days anyway', () =>
     assert.deepEqual(show(baseline([session(1, 'a40 b40', 'c10')], 2)), ['0: a40', '1: b40 c10']));
 
@@ -242,4 +251,38 @@ describe("a baseline's rank", () => {
       [['0: d25 e25'], ['0: c50', '1: d25 e25']],
     );
   });
+});
+
+describe('a task that may leave the order', () => {
+  const onLesson = (id: string, kind: string) => ({
+    id,
+    kind,
+    topic: 'b',
+    minutes: 10,
+    items: [{ itemId: 'exercise' }],
+  });
+  /** Each lesson leaves 10 minutes of its day, unless it says otherwise. The last one fills the last day. */
+  function place(lessons: string, added: object[], changes = {}) {
+    const slots = listSlots([{ ...session(1, 'a1'), tasks: [...lessons.split(' ').map(task), ...added] }]);
+    const movable = slots.slice(-added.length);
+    return show(fit(slots, [slots.slice(0, -added.length), movable], { ...period(4), ...changes }, movable));
+  }
+
+  it('ends the earliest day that has room for all of it', () =>
+    assert.deepEqual(place('a41 b40 c40 d50', [task('e10')]), ['0: a41', '1: b40 e10', '2: c40', '3: d50']));
+
+  for (const kind of ['quiz', 'build'])
+    it(`doesn't come before its lesson if it's a ${kind}`, () =>
+      assert.deepEqual(place('a40 b40 c40 d50', [onLesson('x', kind)]), ['0: a40', '1: b40 x', '2: c40', '3: d50']));
+
+  it('comes no earlier than its first half', () => {
+    const [first, second] = [
+      ['first', 20],
+      ['second', 10],
+    ].map(([id, minutes]) => ({ ...onLesson(id, 'build'), topic: 'z', minutes }));
+    assert.deepEqual(place('a40 b30 c40 d50', [first, second]), ['0: a40', '1: b30 first', '2: c40 second', '3: d50']);
+  });
+
+  it('takes neither the last day nor a day that has passed', () =>
+    assert.deepEqual(place('b50 c50 d50', [task('e10')], { first: 1 }), ['1: b50', '2: c50', '3: d50']));
 });

@@ -8,6 +8,7 @@ import {
   isHandsOn,
   isRound,
   isSkipped,
+  isTopicTask,
   listSkipKeys,
   needsLesson,
   wantedAt,
@@ -58,6 +59,9 @@ describe('a task', () => {
       ],
     );
   });
+
+  it("is a topic's only with both a topic and items", () =>
+    assert.deepEqual([{ topic: {}, items }, { topic: {} }, quiz].map(isTopicTask), [true, false, false]));
 
   it('was done before today until midnight', () =>
     assert.deepEqual(

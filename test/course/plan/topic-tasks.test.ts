@@ -104,6 +104,25 @@ describe("a topic's spoken question", () => {
     assert.deepEqual([say(NO_PROGRESS).title, say(mid).title], ['hard', 'easy']);
   });
 
+  it('is the first that its author wants learned first, unless that is optional or an argument', () => {
+    const marked = [{ optional: true }, { argument: {} }, {}, {}].map((more, index) => ({
+      ...spoken(`marked ${index}`),
+      learnFirst: true,
+      ...more,
+    }));
+    const [{ title }] = new TopicTasks(NO_PROGRESS, []).say({ ...raft, questions: [spoken('usual'), ...marked] });
+    assert.equal(title, 'marked 2');
+  });
+
+  it('is the one that was answered first', () => {
+    const progress = [
+      [0, 7],
+      [3, 5],
+      [2, 6],
+    ].reduce((before, [index, at]) => recordAnswer(before, questionKey(raft, questions[index]), true, at), NO_PROGRESS);
+    assert.deepEqual([say(progress).title, say(progress).doneAt], ['usual', 5]);
+  });
+
   it('is never an unfamiliar prompt', () => {
     const prompt = { ...spoken('prompt'), unfamiliar: { hardParts: [] } };
     const [{ title }] = new TopicTasks(NO_PROGRESS, []).say({ ...raft, questions: [prompt, spoken('usual')] });

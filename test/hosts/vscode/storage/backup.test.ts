@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { deflateRawSync } from 'node:zlib';
 import { BackedUp } from '#hosts/vscode/storage/backed-up.ts';
-import { Backup } from '#hosts/vscode/storage/backup.ts';
+import { Backup, packCopy } from '#hosts/vscode/storage/backup.ts';
 import { keptFiles } from '#hosts/vscode/storage/kept-files.ts';
 import { openStorage } from '#hosts/vscode/storage/storage.ts';
 import { createFake, createMemento, FakeUri } from '../fake.ts';
@@ -59,6 +59,40 @@ describe("the copies of a learner's files in VS Code's state", () => {
     assert.deepEqual([files.changedAt('a'), files.writtenAt('a')], [1500, 2000]);
     files.restore('a', 'B', 3000, 2500);
     assert.deepEqual([kept.changedAt('a'), kept.writtenAt('a')], [2500, 3000]);
+  });
+
+  it('stand in for a damaged file, whose text is only offered if there is no copy', () => {
+    const files = { get: () => undefined, writtenAt: () => 2000, damagedText: () => '{' };
+    const kept = new BackedUp(files, { copies: () => [packCopy('a', 'A', 1000)] });
+    assert.deepEqual([kept.get('a'), kept.damagedText('a'), kept.damagedText('b')], ['A', undefined, '{']);
+  });
+
+  it('count as nearly full above nine tenths of their room, once', async () => {
+    const copy = (key: string, size: number) => ({
+      key,
+      at: 1,
+      brotli: 'x'.repeat(size - '{"key":"a","at":1,"brotli":""},'.length),
+    });
+    const warnings = [];
+    const section = new Backup(state, 1000, () => warnings.push(section.copies().length)).section('answers', () => 0);
+    const countsAfter = async (...copies) => {
+      await section.replace(['a', 'b'], copies);
+      return [section.copies().length, warnings.length];
+    };
+    // The empty rest of the state takes two characters.
+    assert.deepEqual(await countsAfter(copy('a', 898)), [1, 0]);
+    assert.deepEqual(await countsAfter(copy('a', 899)), [1, 1]);
+    assert.deepEqual(await countsAfter(copy('a', 898), copy('b', 100)), [2, 1]);
+    assert.deepEqual(await countsAfter(copy('a', 898), copy('b', 101)), [1, 1]);
+    assert.deepEqual([await countsAfter(), state.keys()], [[0, 1], []]);
+  });
+
+  it("are ignored if they aren't a list of copies", async () => {
+    const section = new Backup(state, 1000).section('answers', () => 0);
+    for (const stored of [{}, [{ key: 'a' }]]) {
+      for (const key of ['backup.answers', 'backup.answers.removed']) await state.update(key, stored);
+      assert.deepEqual([section.copies(), section.removals()], [[], []]);
+    }
   });
 
   it('remember the last removal of each of the latest 300 keys', async () => {

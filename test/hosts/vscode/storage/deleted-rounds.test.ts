@@ -13,6 +13,8 @@ import { readProgressFile, writeProgressFile } from '#course/progress/stored/pro
 import { SYNCED_KEYS } from '#course/progress/stored/progress-store.ts';
 import { ProgressService } from '#hosts/vscode/course/progress-service.ts';
 import { deleteRounds } from '#hosts/vscode/storage/deleted-rounds.ts';
+import { deletionOf, isVersionDeleted } from '#hosts/vscode/storage/deletions.ts';
+import { Documents } from '#hosts/vscode/storage/documents.ts';
 import { keepVersion } from '#hosts/vscode/storage/earlier-versions.ts';
 import { migrateDeletions } from '#hosts/vscode/storage/legacy/index.ts';
 import { listFinishedRounds } from '#hosts/vscode/storage/lists.ts';
@@ -20,8 +22,56 @@ import { mergeAll, readAll } from '#hosts/vscode/storage/transfer.ts';
 import { corePack } from '../../../course/pack/loaded.ts';
 import { createFake } from '../fake.ts';
 import { withComputers } from './computers.ts';
+import { createTimedStores } from './in-memory.ts';
 
 const [MINUTE, DAY] = [60_000, 86_400_000];
+
+describe("a deleted round's traces", () => {
+  const gaps = [5, 6, 7].map((at) => ({ at, gap: `Gap of ${at}` }));
+  const stateWith = (all) => ({ recalled: all, repaired: all, gaps: [{ repeats: all }], other: gaps });
+
+  async function deleteAmong(drafts: object, opened = []) {
+    const stores = createTimedStores();
+    const documents = new Documents(stores);
+    const storage = { ...stores, ...documents.stores, documents };
+    for (const [key, value] of Object.entries(drafts)) await storage.drafts.update(key, value, 1);
+    const closed = [];
+    const panels = { opened, panelFor: (subject) => ({ dispose: () => closed.push(subject) }) };
+    await deleteRounds({ storage, progress: { update: async () => undefined } }, panels, [5, 7]);
+    return { storage, closed, drafts: Object.keys(drafts).map((key) => storage.drafts.get(key)) };
+  }
+
+  it("leave the other rounds' lists of gaps and their fields, but no other page", async () => {
+    const fields = { '5/said': 'A', '55/said': 'B', 5: 'C' };
+    const { drafts } = await deleteAmong({ 'interview a': stateWith(gaps), 'interview b': fields, 'drill a': fields });
+    assert.deepEqual(drafts, [stateWith([gaps[1]]), { '55/said': 'B', 5: 'C' }, fields]);
+  });
+
+  it('leave only an empty final state of their own panel', async () => {
+    const [own, other] = [5, 6].map((since) => ({ saved: { set: { since } } }));
+    const { drafts } = await deleteAmong({
+      'interview a': own,
+      'interview b': { finished: own },
+      'interview c': other,
+    });
+    assert.deepEqual(drafts, [{ finished: {} }, { finished: {} }, other]);
+  });
+
+  it("can't return as an earlier version from another computer", async () => {
+    const [worded, plain] = [{ recalled: gaps }, { '5/tick': true, text: 'Stays' }];
+    const { storage } = await deleteAmong({ 'interview a': worded, 'interview b': plain });
+    const isDeleted = (key: string, value: object): boolean =>
+      isVersionDeleted(deletionOf(storage, { kind: 'drafts', key }), { kind: 'drafts', key, value, changedAt: 1 });
+    assert.deepEqual([isDeleted('interview a', worded), isDeleted('interview b', plain)], [true, false]);
+  });
+
+  it('close each panel that shows or recalls it, and no other', async () => {
+    const panel = (subject: object, state?: object) => ({ subject, content: { restoreData: () => state } });
+    const opened = [panel({ past: 7 }), panel({ a: 1 }, { recalled: gaps }), panel({ a: 2 }), panel({ past: 6 }, {})];
+    const { closed } = await deleteAmong({ 'interview {"a":2}': { recalled: gaps } }, opened);
+    assert.deepEqual(closed, [{ past: 7 }, { a: 1 }, { a: 2 }]);
+  });
+});
 
 describe('a round whose deletion is recorded', () => {
   const computer = withComputers();

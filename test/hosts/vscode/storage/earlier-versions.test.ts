@@ -60,6 +60,17 @@ describe('the earlier versions of a text', () => {
     assert.deepEqual(storedVersionsOf(stores, ANSWER), [version('{}')]);
   });
 
+  it("don't give way to fewer words with marks", async () => {
+    const marked = {
+      ...ANSWER,
+      value: undefined,
+      attached: { attempt: '{"replies": {"": {"text": "A"}}}' },
+      changedAt: 2,
+    };
+    const whole = { ...ANSWER, value: ['A', 'B'], changedAt: 1 };
+    assert.deepEqual(await keep(whole, marked), [true, false]);
+  });
+
   it('are listed only if the text lacks some of their words, those of the text that changed last first', async () => {
     await keep(page('a', 3), page('b', 2), page('c', 1), { ...page('z'), key: 'other' });
     await writeText(stores, page('bx'));

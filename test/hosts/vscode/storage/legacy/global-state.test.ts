@@ -138,6 +138,12 @@ describe('what earlier versions kept in the global state', () => {
 });
 
 describe("what earlier versions kept under a copy's folder", () => {
+  it('causes no write if there is nothing', async () => {
+    const stores = createTimedStores();
+    for (const store of Object.values(stores)) store.update = assert.fail;
+    await migrateCopy(stores, { id: 'id', folder: 'a' });
+  });
+
   it("moves to the copy's id, unless that has a value already", async () => {
     const stores = createTimedStores();
     for (const [name, key] of [

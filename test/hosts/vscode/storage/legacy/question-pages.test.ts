@@ -38,7 +38,7 @@ describe('a page of questions with texts of its own', () => {
   it('stays as it is if its subject is unknown, or its answer is no text', async () => {
     const [unknown, choice] = [
       { ...showing('Shown'), ...typing('Half') },
-      { saved: { questionId: 'why', answer: { kind: 'choice' } }, look: 1 },
+      { saved: { questionId: 'why', answer: { kind: 'estimate', text: '12' } }, look: 1 },
     ];
     assert.deepEqual(
       [await migrate(unknown, { subject: {} }), await migrate(choice), await migrate({})],

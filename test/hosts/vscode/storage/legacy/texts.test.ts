@@ -230,6 +230,15 @@ describe('a page of questions that 0.11.0 has stored', () => {
     assert.deepEqual([earlier.answers, earlier.versions], [{}, SHOWN]);
   });
 
+  it("fails if its answer can't be stored, also if it was finished", async () => {
+    for (const value of [shown, { finished: shown }]) {
+      const stores = createTimedStores();
+      await stores.drafts.update(PAGE, value);
+      stores.answers.update = stores.earlierVersions.update = () => Promise.reject(new Error('The disk is full.'));
+      await assert.rejects(migrateTexts(stores), /The disk is full/u);
+    }
+  });
+
   it('hands over a draft only for a question that has a written answer', async () => {
     const look = { drafts: { why: { text: 'Half' }, how: { text: 'Stays' } } };
     const { drafts } = await migrate(['answers', WHY, 'Whole', 1], ['drafts', PAGE, { look }, 3]);
