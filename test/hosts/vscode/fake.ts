@@ -711,15 +711,17 @@ function no(): undefined {
 /** A fake global state that starts with only these values. */
 export function createMemento(initial: Readonly<Record<string, unknown>> = {}) {
   const values = new Map(Object.entries(initial));
+  const keysForSync: string[] = [];
   return {
     values,
+    keysForSync,
     get: (key: string) => values.get(key),
     update: async (key: string, value: unknown) => {
       if (value === undefined) values.delete(key);
       else values.set(key, value);
     },
     keys: () => [...values.keys()],
-    setKeysForSync: () => undefined,
+    setKeysForSync: (keys: readonly string[]) => void keysForSync.splice(0, Infinity, ...keys),
   };
 }
 

@@ -8,6 +8,14 @@ import { fakeModel } from '../fake.ts';
 const { signal } = new AbortController();
 const editors: Editor[] = [];
 
+/** A reply with which the coach runs a what-if, whose title is "A crash". */
+export const LEADER_CRASHES = JSON.stringify({
+  do: 'run',
+  title: 'A crash',
+  from: 'raft { nodes 3, start with-a-leader }',
+  steps: ['crash n1', 'wait until some server is leader and is up within 2s as L', 'say "{L} leads."'],
+});
+
 export function closeEditors(): void {
   for (const { parts, disk } of editors.splice(0)) {
     parts.dispose();
