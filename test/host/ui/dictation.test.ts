@@ -1,7 +1,8 @@
+// @tag second-half
 import assert from 'node:assert/strict';
 import type { Frame } from 'playwright-core';
 import { openWorkbench, type Workbench } from '#harness/workbench.ts';
-import { chooseInterview, talkWith, waitForPanel } from './learner.ts';
+import { chooseInterview, closeEditors, openQuestion, talkWith, waitForPanel } from './learner.ts';
 import { installRecognizer } from './recognizer.ts';
 
 describe("Speak with VS Code's built-in dictation", () => {
@@ -26,9 +27,18 @@ describe("Speak with VS Code's built-in dictation", () => {
   const pressSpeak = () => workbench.page.keyboard.press('Shift+Alt+S');
   const answer = () => interview.getByRole('textbox', { name: 'Your answer' });
   const sent = () => interview.locator('.said-candidate p');
-  async function say(live: string): Promise<void> {
+  const untilWritten = (page: Frame, words: string) =>
+    page.waitForFunction((text) => document.querySelector('textarea').value === text, words);
+  async function say(live: string, page = interview): Promise<void> {
     await recognizer.hear(live);
-    await interview.waitForFunction((text) => document.querySelector('textarea').value === text, live);
+    await untilWritten(page, live);
+  }
+  /** Dictates into the box that has the focus. The last word arrives only after the stop. */
+  async function dictate(page: Frame, words: string): Promise<void> {
+    await pressSpeak();
+    await say(words.slice(0, words.lastIndexOf(' ')), page);
+    await pressSpeak();
+    await recognizer.finish(words, 0);
   }
 
   it('opens no menu, and says at first that a model may be downloading', async () => {
@@ -69,5 +79,34 @@ describe("Speak with VS Code's built-in dictation", () => {
     await interview.getByText('Not sent, because your last words may be missing.').waitFor();
     assert.deepEqual([await answer().inputValue(), await sent().count()], ['then we do', 2]);
     assert.equal(await workbench.page.locator('.editor-group-container').count(), 1);
+  });
+
+  describe('on an argument', () => {
+    let argument: Frame;
+    before(async () => {
+      // The coach is off while a round is open.
+      await closeEditors(workbench);
+      argument = await openQuestion(workbench, 'Why does a Raft term have at most one leader?');
+    });
+
+    it('leaves the words in the box, where the learner can go on', async () => {
+      await argument.getByRole('button', { name: 'Type it' }).click();
+      await dictate(argument, 'a server votes once');
+      await untilWritten(argument, 'a server votes once');
+      await argument.locator('textarea:focus').waitFor();
+    });
+
+    it("sends each answer to the coach, whose column stays beside the argument's page", async () => {
+      await argument.getByRole('button', { name: 'Explain it to the coach' }).click();
+      const coach = await waitForPanel(workbench, 'Coach');
+      const answers = ['any two majorities overlap', 'the vote is on disk'];
+      for (const [turn, words] of answers.entries()) {
+        await coach.locator('textarea:focus').waitFor();
+        await dictate(coach, words);
+        await coach.getByText('Some customers send too much.').nth(turn).waitFor();
+      }
+      assert.deepEqual(await coach.locator('.said-candidate p').allTextContents(), answers);
+      assert.equal(await workbench.page.locator('.editor-group-container').count(), 2);
+    });
   });
 });

@@ -24,6 +24,15 @@ export async function chooseInterview(workbench: Window, entry: string, search =
   await list.getByRole('button', { name: entry }).first().click();
 }
 
+/** Opens the first entry of *Interview Questions* with this name. @param search what to type first */
+export async function openQuestion(workbench: Window, entry: string, search = entry): Promise<Frame> {
+  await workbench.command(title('Interview Questions'));
+  const list = await waitForPanel(workbench, 'Interview Questions');
+  await list.getByRole('textbox').first().fill(search);
+  await list.getByRole('button', { name: entry }).first().click();
+  return waitForPanel(workbench, /^Practice/u);
+}
+
 /** Starts the round on a start page as a conversation with the model of this name. */
 export async function talkWith(workbench: Window, start: Frame, model: string): Promise<void> {
   await start.getByRole('button', { name: 'Change model' }).click();

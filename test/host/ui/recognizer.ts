@@ -30,7 +30,11 @@ function installStandIn(): void {
     getModelStatus: async () => status,
     start: async () => void (recognizer.isListening = false),
     pushAudio: async () => void (recognizer.isListening = true),
-    cancel: async () => void (recognizer.isListening = false),
+    // After a stop that has timed out, VS Code cancels, and starts no dictation until that stop has settled.
+    async cancel() {
+      recognizer.isListening = false;
+      recognizer.finish?.('');
+    },
     stop() {
       recognizer.isListening = false;
       return new Promise((resolve) => (recognizer.finish = resolve));
