@@ -2,7 +2,7 @@
 /** Each kind of field loses no keystroke in a reload that follows at once, in both editions. */
 import assert from 'node:assert/strict';
 import { insist, openWithoutNode, openWorkbench } from '#harness/workbench.ts';
-import { answer, chooseInterview, title, waitForPanel } from './learner.ts';
+import { answer, chooseInterview, openQuestion, title, waitForPanel } from './learner.ts';
 
 const EDITIONS = {
   'of npm start': () => openWorkbench({ asStarted: true, isStock: false, viewport: { width: 1280, height: 800 } }),
@@ -46,21 +46,17 @@ for (const [edition, open] of Object.entries(EDITIONS))
     });
 
     describe("a question's", () => {
-      async function openQuestion(...labels: (string | RegExp)[]) {
-        await window.command(title('Interview Questions'));
-        const list = await waitForPanel(window, 'Interview Questions');
-        await list.getByRole('textbox').first().fill('idempotency');
-        await list.getByRole('button', { name: 'never charge twice' }).first().click();
-        const page = await waitForPanel(window, /^Practice/u);
+      async function openFields(...labels: (string | RegExp)[]) {
+        const page = await openQuestion(window, 'never charge twice', 'idempotency');
         return { page, fields: labels.map((name) => page.getByRole('textbox', { name })) };
       }
       let page;
 
       it('answer', async () => {
-        const first = await openQuestion('Your answer');
+        const first = await openFields('Your answer');
         await first.page.getByRole('button', { name: 'Type it' }).click();
         await survive(first.fields, async () => {
-          const again = await openQuestion('Your answer');
+          const again = await openFields('Your answer');
           page = again.page;
           return again.fields;
         });
@@ -72,9 +68,18 @@ for (const [edition, open] of Object.entries(EDITIONS))
         await page.getByRole('button', { name: /^Record/u }).click();
         await survive(
           labels.map((name) => page.getByRole('textbox', { name })),
-          async () => (await openQuestion(...labels)).fields,
+          async () => (await openFields(...labels)).fields,
         );
       });
+    });
+
+    it('an argument', async () => {
+      const open = () => openQuestion(window, 'Why does a Raft term have at most one leader?');
+      const fieldsOf = (page) => [page.getByRole('textbox', { name: 'Your argument' })];
+      await window.command('View: Close All Editors');
+      const page = await open();
+      await page.getByRole('button', { name: 'Type it' }).click();
+      await survive(fieldsOf(page), async () => fieldsOf(await open()));
     });
 
     it("an interview's notes, which are part of its page's layout", async () => {

@@ -57,6 +57,7 @@ describe('the extension in a browser, without Node', () => {
 
   const closeEditors = () => window.command('View: Close All Editors');
   const notification = (text: string) => window.page.locator('.notifications-toasts').getByText(text).waitFor();
+  const showing = (text: string) => window.page.locator('.editor-instance .view-line', { hasText: text });
   const open = async (name: string): Promise<void> => {
     await closeEditors();
     await window.command('File: Focus on Files Explorer');
@@ -129,7 +130,7 @@ describe('the extension in a browser, without Node', () => {
     await window.page.locator('.monaco-editor', { hasText: 'LamportClock' }).waitFor();
   });
 
-  it('grades it, opens the failing run, and accepts the solution', async () => {
+  it('grades it, and opens the failing run', async () => {
     const { page } = window;
     await window.command(title("Run the Exercise's Tests"));
     await page.getByRole('status', { name: 'Lamport clocks: 0 of 2 tests pass.' }).waitFor();
@@ -139,10 +140,20 @@ describe('the extension in a browser, without Node', () => {
     )
       .locator('[aria-current]', { hasText: '1.1 Local events advance' })
       .waitFor();
+  });
+
+  it('grades what was just typed into the editor', async () => {
+    const { page } = window;
     const solution = inProject('exercises/core/topics/time-and-order/exercises/lamport-clocks/solution/index.ts');
     await closeEditors();
-    await page.evaluate(writing({ 'exercises/lamport-clocks/index.ts': readFileSync(solution, 'utf8') }));
-    await choose(window, "Run the Exercise's Tests", 'Lamport clocks');
+    await page.evaluate(
+      writing({ 'exercises/lamport-clocks/index.ts': `Not code.\n${readFileSync(solution, 'utf8')}` }),
+    );
+    await choose(window, 'Open Exercise', 'Lamport clocks');
+    await showing('Not code.').click();
+    await page.keyboard.press('Home');
+    await page.keyboard.type('// ');
+    await window.command(title("Run the Exercise's Tests"));
     await window.webview('Lamport clocks').then((solved) => solved.getByText('Compare your code').waitFor());
   });
 
