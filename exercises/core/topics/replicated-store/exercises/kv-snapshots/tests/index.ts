@@ -55,11 +55,13 @@ export default cases({
 
   elections: (t) => t.seeds(12, (t) => votesWithEmptyLog(t, 12 + t.seed)),
 
-  'crash-points': (t) => snapshotsSurvive(t, 8),
+  'crash-points': (t) => {
+    snapshotsSurvive(t, 8);
+    logSurvives(t, 4);
+  },
 
   'still-linearizable': (t) => {
     stillServes(t);
-    logSurvives(t, 4);
     t.seeds(8, (t) => {
       const story = new Story(t, t.seed % 2 === 0 ? { network: ROUGH } : { sync: [0.2, 20] });
       if (t.seed === 2) story.inspectsFrom = 0;
