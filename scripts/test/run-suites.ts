@@ -1,5 +1,7 @@
 /** Runs the jobs of several suites in one pool, and prints their results. */
 import { availableParallelism } from 'node:os';
+import { setTimeout } from 'node:timers/promises';
+import { watchIdleCores } from '#course/grader/time-limit.ts';
 import { counted } from '#shared/util/numbers.ts';
 import { isGreen, orFailed, sum, type Counts } from '#harness/counts.ts';
 import { groupChanges, summarizeChanges } from './differences.ts';
@@ -46,7 +48,8 @@ export async function runSuites(chosen: readonly Suite[], onResult?: (result: Jo
   const ended = new Map<Job, JobResult>();
   // Texts that are accepted at once needn't be saved.
   const sources = process.env['DSM_ACCEPT_TRANSCRIPTS'] === undefined ? fingerprintSources() : undefined;
-  await schedule(jobs, { lanes: availableParallelism(), secondsOf: ({ name }) => times[name] ?? 0 }, async (job) => {
+  const secondsOf = ({ name }: Job): number => times[name] ?? 0;
+  await schedule(jobs, { lanes: availableParallelism(), secondsOf, isCoreIdle }, async (job) => {
     const outcome = await runJob(job);
     ended.set(job, outcome);
     onResult?.(outcome);
@@ -71,6 +74,12 @@ export async function runSuites(chosen: readonly Suite[], onResult?: (result: Jo
     `\nDone in ${secondsSince(started).toFixed(0)} s.\n${total.passed} passed, ${total.failed} failed${remarksOn(total)}`,
   );
   return { suites: outcomes, total };
+}
+
+async function isCoreIdle(): Promise<boolean> {
+  const countIdleCores = watchIdleCores();
+  await setTimeout(2_000, undefined, { ref: false });
+  return countIdleCores() >= 0.5;
 }
 
 export function withoutRepeats(suites: readonly Suite[]): readonly Suite[] {

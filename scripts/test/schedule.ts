@@ -14,14 +14,21 @@ export interface Scheduled {
   readonly isUrgent?: boolean;
 }
 
+export interface ScheduleOptions<Job> {
+  readonly lanes: number;
+  /** How long a job is expected to take. */
+  readonly secondsOf: (job: Job) => number;
+  /** Watches the machine for a moment. While jobs wait for timers and pages, one more job may use their idle core. */
+  readonly isCoreIdle?: () => Promise<boolean>;
+}
+
 /**
  * Runs the whole first phase, and the other jobs only if it has passed. Downloads start at once.
- * @param secondsOf how long a job is expected to take
  * @param run resolves to whether the job has passed
  */
 export async function schedule<Job extends Scheduled>(
   jobs: readonly Job[],
-  { lanes, secondsOf }: { readonly lanes: number; readonly secondsOf: (job: Job) => number },
+  { lanes, secondsOf, isCoreIdle }: ScheduleOptions<Job>,
   run: (job: Job) => Promise<boolean>,
 ): Promise<void> {
   const awaited = new Set(jobs.flatMap(({ after = [] }) => after));
@@ -38,11 +45,12 @@ export async function schedule<Job extends Scheduled>(
   const isReady = ({ after = [], lock }: Job): boolean =>
     !after.some((name) => unfinished.has(name)) && !(lock && [...running.keys()].some((job) => job.lock === lock));
 
+  let hasSpareLane = false;
   while (waiting.length + running.size > 0) {
-    const freeLanes = [...running.keys()].reduce((free, each) => free - lanesOf(each), lanes);
+    const freeLanes = [...running.keys()].reduce((free, each) => free - lanesOf(each), lanes + Number(hasSpareLane));
     const job = waiting.find((each) => lanesOf(each) <= freeLanes && isDue(each) && isReady(each));
     if (!job) {
-      await Promise.race(running.values());
+      hasSpareLane = (await Promise.race([...running.values(), ...(isCoreIdle ? [isCoreIdle()] : [])])) === true;
       continue;
     }
     waiting.splice(waiting.indexOf(job), 1);

@@ -37,6 +37,22 @@ describe('the schedule of test jobs', () => {
     assert.deepEqual(await startsOf(jobs), { build: 0, a: 0, panel: 1, b: 5 });
   });
 
+  it('starts one more job while a core is idle, and no second one', async () => {
+    const [started, ends, looks] = [[], {}, []];
+    const isCoreIdle = () => new Promise((answer) => looks.push(answer));
+    const jobs = [...'abcde'].map((name) => ({ name }));
+    void schedule(jobs, { lanes: 2, secondsOf: () => 1, isCoreIdle }, ({ name }) => {
+      started.push(name);
+      return new Promise((end) => (ends[name] = () => end(true)));
+    });
+    const after = async (event) => (event(), await setImmediate(), started.join(''));
+    assert.equal(await after(() => looks.at(-1)(false)), 'ab');
+    assert.equal(await after(() => looks.at(-1)(true)), 'abc');
+    assert.equal(await after(() => looks.at(-1)(true)), 'abc');
+    assert.equal(await after(ends.a), 'abc');
+    assert.equal(await after(ends.b), 'abcd');
+  });
+
   it("doesn't wait for a job that isn't part of the run", async () => {
     assert.deepEqual(await startsOf({ panel: { seconds: 1, after: ['build'] } }), { panel: 0 });
   });
