@@ -173,7 +173,7 @@ describe('the grader', () => {
     });
 
     it('no process that can run further programs, unless a program had to be ended', async () => {
-      const frugal = sourceGrader({ reuse: true });
+      const frugal = sourceGrader({ reuse: true, warm: false });
       const run = async (code: string, limits = {}): Promise<readonly number[]> => {
         await frugal.grade(request(code, three, limits));
         return listChildProcesses();

@@ -1,12 +1,22 @@
 /** Helpers for the grader's tests, which create a grader and build requests from short texts. */
 import { labChild } from '#scripts/lib/lab-child.ts';
 import { createGrader, type GraderOptions } from '#course/grader/grader.ts';
+import type { Language } from '#course/grader/languages/language.ts';
 import type { CaseResult, Grader, GradeRequest, SourceFile, Verdict } from '#course/grader/verdict.ts';
 
 export const childScript = labChild();
 
+/** A grader that reuses its children serves many tests, so it also keeps Java's compiler running, as the editor's does. */
 export function sourceGrader(options: Partial<GraderOptions> = {}): Grader {
-  return createGrader({ childScript, warm: false, ...options });
+  return createGrader({ childScript, warm: options.reuse ?? false, ...options });
+}
+
+/**
+ * The grader confirms a compiler's error with an empty cache, for which Go compiles its standard library again. This
+ * spares that half minute to tests of the error's message. machine-faults.test.ts tests the confirmation itself.
+ */
+export function withUsualCache({ cacheVariable: _, ...language }: Language): Language {
+  return language;
 }
 
 /** A time limit that only endless code reaches, however slow the machine is. */

@@ -7,7 +7,7 @@ import path from 'node:path';
 import { mock } from 'node:test';
 import type { GraderOptions } from '#course/grader/grader.ts';
 import type { Grader } from '#course/grader/verdict.ts';
-import { childScript, sourceGrader } from '../support.ts';
+import { childScript, sourceGrader, withUsualCache } from '../support.ts';
 
 const TURKISH = 'tr_TR.UTF-8';
 
@@ -31,7 +31,9 @@ export function awkwardGrader({ throughThread = false, ...options } = {}): Awkwa
     grade({ language, ...request }, how) {
       folder ??= mkdtempSync(path.join(os.tmpdir(), 'awkward-'));
       grader ??= createIn(folder, { ...options, ...(throughThread && asWindows(folder)) });
-      const preferring = language && { language: { ...language, env: { ...PREFERENCES, ...language.env } } };
+      const preferring = language && {
+        language: { ...withUsualCache(language), env: { ...PREFERENCES, ...language.env } },
+      };
       return grader.grade({ ...request, ...preferring }, how);
     },
     async dispose() {

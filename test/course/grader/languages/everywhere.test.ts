@@ -39,7 +39,7 @@ def tell():
 
 describe('on any machine', function () {
   this.timeout(300_000);
-  const grader = awkwardGrader({ reuse: true, throughThread: true });
+  const grader = awkwardGrader({ reuse: true, warm: false, throughThread: true });
   after(() => grader.dispose());
 
   for (const [language, code, expected] of [

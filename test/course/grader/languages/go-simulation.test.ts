@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { explainImport, go } from '#course/grader/languages/language.ts';
 import { onLinux } from '#harness/systems.ts';
 import { packExercises } from '../pack-exercises.ts';
-import { file, request, sourceGrader } from '../support.ts';
+import { file, request, sourceGrader, withUsualCache } from '../support.ts';
 import { writeGo } from './holders.ts';
 import { needs } from './needs.ts';
 import { outcomeOf } from './outcome.ts';
@@ -58,7 +58,9 @@ describe('ordinary Go', function () {
 
   async function grade(text, cases, others = {}) {
     const sources = Object.entries({ 'solution.go': text, ...others }).map(([name, code]) => file(name, code));
-    const verdict = await grader.grade(request('', `run: (t) => { ${cases} },`, { language: go, sources }));
+    const verdict = await grader.grade(
+      request('', `run: (t) => { ${cases} },`, { language: withUsualCache(go), sources }),
+    );
     const [{ message, actual, location }] = verdict.cases;
     if (verdict.outcome.kind !== 'completed') return outcomeOf(verdict);
     return message === '' ? 'passed' : `${location?.line}: ${message} ${actual ?? ''}`.trim();

@@ -27,7 +27,7 @@ describe('a fault of the machine', function () {
     disk = new Disk();
     const tmp = mock.method(os, 'tmpdir', () => disk.at('temp'));
     syncBuiltinESMExports();
-    grader = sourceGrader({ reuse: true });
+    grader = sourceGrader({ reuse: true, warm: false });
     tmp.mock.restore();
     syncBuiltinESMExports();
   });

@@ -23,20 +23,20 @@ const EDITS = {
 
 export const SHORTCUTS = Object.keys(EDITS);
 
-function graderWithout(shortcuts) {
+function editedGrader(edits) {
   const folder = mkdtempSync(path.join(tmpdir(), 'dsim-test-'));
   const script = path.join(folder, path.basename(childScript));
   cpSync(childScript, script);
   cpSync(inProject('src/course/grader/languages'), path.join(folder, 'languages'), { recursive: true });
-  for (const [name, before, after] of shortcuts.flatMap((shortcut) => EDITS[shortcut])) {
+  for (const [name, before, after] of edits) {
     const driver = path.join(folder, 'languages', name);
     const text = readFileSync(driver, 'utf8');
     assert.ok(text.includes(before), `${name} no longer has ${before}, so this test can't turn its shortcut off.`);
     writeFileSync(driver, text.replace(before, after));
   }
-  const grader = sourceGrader({ childScript: script, reuse: true, warm: true });
+  const grader = sourceGrader({ childScript: script, reuse: true });
   return {
-    grade: (asked) => grader.grade({ ...asked, asksEveryReply: shortcuts.includes('the reply cache') }),
+    grade: (asked) => grader.grade(asked),
     dispose() {
       grader.dispose();
       rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
@@ -49,14 +49,24 @@ function graderWithout(shortcuts) {
  * @param omissions each is a list of shortcuts to do without
  */
 export function compareWithout(language, omissions) {
+  const editsFor = (shortcuts) =>
+    shortcuts.flatMap((shortcut) => EDITS[shortcut]).filter(([name]) => name.startsWith(`${language.id}/`));
+  const asksEveryReply = (shortcuts) => shortcuts.includes('the reply cache');
+  // Doing without a shortcut that this language lacks would only repeat the usual run.
+  const variants = [[], ...omissions.filter((each) => editsFor(each).length > 0 || asksEveryReply(each))];
   let graders = [];
   before(needs(language));
-  before(() => (graders = [[], ...omissions].map(graderWithout)));
-  after(() => graders.forEach((grader) => grader.dispose()));
+  before(() => {
+    // Variants with the usual driver share their grader, and so each program's build.
+    const usual = sourceGrader({ reuse: true });
+    graders = variants.map(editsFor).map((edits) => (edits.length > 0 ? editedGrader(edits) : usual));
+  });
+  after(() => new Set(graders).forEach((grader) => grader.dispose()));
   return async (gradeWith) => {
     const verdicts = [];
-    for (const grader of graders) {
-      const { outcome, cases } = await gradeWith(grader);
+    for (const [index, shortcuts] of variants.entries()) {
+      const grade = (asked) => graders[index].grade({ ...asked, asksEveryReply: asksEveryReply(shortcuts) });
+      const { outcome, cases } = await gradeWith({ grade });
       assert.deepEqual(outcome, { kind: 'completed' });
       verdicts.push(
         cases.map(({ id, state, message, expected, actual }) => ({ id, state, message, expected, actual })),
@@ -64,7 +74,7 @@ export function compareWithout(language, omissions) {
     }
     const [usual, ...others] = verdicts;
     others.forEach((other, index) =>
-      assert.deepEqual(other, usual, `The verdict differs without ${omissions[index].join(', ')}.`),
+      assert.deepEqual(other, usual, `The verdict differs without ${variants[index + 1].join(', ')}.`),
     );
     return usual;
   };
