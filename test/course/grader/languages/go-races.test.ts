@@ -28,6 +28,8 @@ const RIGHT: Readonly<Record<string, string>> = {
     g.token <- true; defer func() { <-g.token }(); g.stats.taken++; return g.stats.taken <= 2`,
   'a copy of a struct that is swapped in': `for { seen := g.latest.Load(); next := stats{}; if seen != nil { next = *seen }
     next.taken++; if g.latest.CompareAndSwap(seen, &next) { return !next.isOver() } }`,
+  'a deferred deletion that runs before the deferred unlock': `g.mu.Lock(); defer g.mu.Unlock()
+    g.names["ann"] = 1; defer delete(g.names, "ann"); ${TAKE}`,
   'a map whose value is computed under the lock that guards it': `g.names["ann"] = func() int { g.mu.Lock(); return g.names["ann"] + 1 }()
     defer g.mu.Unlock(); return g.names["ann"] <= 2`,
 };
@@ -51,6 +53,9 @@ const WRONG: Readonly<Record<string, string>> = {
     return true`,
   'a write under a read lock': `g.mu.RLock(); defer g.mu.RUnlock()
     g.names["ann"] = 1 // both
+    return g.count.Add(1) <= 2`,
+  'a deferred deletion that runs after the unlock': `
+    defer delete(g.names, "ann") // both
     return g.count.Add(1) <= 2`,
   'a read without the lock': `
     if g.taken >= 2 { return false } // second

@@ -90,6 +90,8 @@ func (p *planner) visit(node ast.Node) bool {
 		p.planModification(node.X, true)
 	case *ast.CallExpr:
 		p.planCall(node)
+	case *ast.DeferStmt:
+		p.planDeferral(node)
 	}
 	if isExpression {
 		p.planValue(expression)
@@ -131,6 +133,18 @@ func (p *planner) planWrite(target ast.Expr) string {
 func (p *planner) planModification(target ast.Expr, isAlone bool) {
 	if p.sharing.isShared(target) {
 		p.add(target, "*%s(&\x00, %q, %s)", p.simulated("Modify"), types.ExprString(target), p.plainIf(isAlone))
+	}
+}
+
+// planDeferral hooks a deferred change of a map, with a function that is deferred after it, and so runs right before it.
+func (p *planner) planDeferral(statement *ast.DeferStmt) {
+	call := statement.Call
+	if !p.info.Types[call.Fun].IsBuiltin() || builtinUses[types.ExprString(call.Fun)] != "write" {
+		return
+	}
+	if entries := call.Args[0]; isMap(p.info.TypeOf(entries)) && p.isRepeatable(entries) {
+		write := fmt.Sprintf("%s(dsimMap, %q, %q, %s)", p.simulated("Map"), "write", "the map "+types.ExprString(entries), p.plainIf(true))
+		p.add(statement, "\x00; { dsimMap := %s; defer func() {%s%s }() }", p.original(entries.Pos(), entries.End()), p.mark(call.Pos()), write)
 	}
 }
 
@@ -217,6 +231,9 @@ func (p *planner) parentOf(depth int) (ast.Node, int) {
 	}
 }
 
+// builtinUses says what each built-in function does to a map.
+var builtinUses = map[string]string{"delete": "write", "clear": "write", "len": "read"}
+
 func (p *planner) useOfMap(expression ast.Expr) string {
 	if !isMap(p.info.TypeOf(expression)) {
 		return ""
@@ -238,7 +255,7 @@ func (p *planner) useOfMap(expression ast.Expr) string {
 			return ""
 		}
 		if p.info.Types[parent.Fun].IsBuiltin() && withoutParentheses(parent.Args[0]) == expression {
-			return map[string]string{"delete": "write", "clear": "write", "len": "read"}[types.ExprString(parent.Fun)]
+			return builtinUses[types.ExprString(parent.Fun)]
 		}
 	}
 	return ""
