@@ -41,6 +41,7 @@ export function Coach({ panel }: CoachProps) {
         <EmptyState icon={FileWarning} title="This conversation can't be read">
           <p>It's damaged, or a later version of the extension has saved it. It stays as it is until you choose.</p>
           <Button onClick={() => void panel.attempt('remove', { key }, WITH_DIALOG)}>Set it aside or delete it</Button>
+          <Button onClick={() => (isListing.value = true)}>All conversations</Button>
         </EmptyState>
       </Page>
     );
