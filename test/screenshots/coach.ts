@@ -1,6 +1,6 @@
 /** The steps of the picture of the coach. Its words are scripted, and the run is real. */
 import type { Frame } from 'playwright-core';
-import { insist, LIST_PATIENCE_MS, type Workbench } from '#harness/workbench.ts';
+import { insist, soon, type Workbench } from '#harness/workbench.ts';
 import { answer, choose, waitForPanel } from '../host/ui/learner.ts';
 import { closeSideBar } from './side-bar.ts';
 
@@ -29,7 +29,7 @@ export async function openScriptedCoach(workbench: Workbench, page: Frame): Prom
     if (!(await workbench.page.locator('.quick-input-widget').isVisible()))
       await coach.getByRole('button', { name: 'Change model' }).click();
     await answer(workbench, 'Choose a language model', 'scripted coach');
-    await model.waitFor({ timeout: LIST_PATIENCE_MS });
+    await model.waitFor(soon());
   });
   return coach;
 }
