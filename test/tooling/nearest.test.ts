@@ -121,7 +121,7 @@ describe('the tests nearest to a file', () => {
 
   it("are a driver's own, and not those of another language", () => {
     const chosen = chosenFor('src', 'course/grader/languages/go/gopath/src/dsim/sync/mutex.go');
-    assertHas(chosen, ['course/grader/languages/go-twins.test.ts', 'course/grader/languages/go-scheduling.test.ts']);
+    assertHas(chosen, ['course/grader/languages/go-twins.test.ts', 'course/grader/languages/go-variables.test.ts']);
     assert.deepEqual(
       chosen.filter((name) => /python|java/.test(name)),
       [],
