@@ -23,15 +23,23 @@ export interface Coverage {
   readonly isComplete: boolean;
 }
 
-/** @param only the one seed to play @throws SeededFailure */
+/**
+ * @param only the one seed to play. Such a replay is no search, so it covers no points
+ * @throws SeededFailure
+ */
 export function tryInterleavings(play: PlayPoint, only: number | undefined): Coverage {
-  const [from, through] = only === undefined ? [0, MAX_POINTS] : [only - 1, only - 1];
-  for (let point = from; point <= through; point++) {
+  const hasPaused = (point: number): boolean => {
     const run = play(point, 'aloud');
     if (run.failure !== undefined) throw explain(play, point, run, only === undefined);
-    if (point > 0 && !run.log.find('paused')) return { points: point - 1, isComplete: true };
+    return run.log.find('paused') !== undefined;
+  };
+  if (only !== undefined) {
+    hasPaused(only - 1);
+    return { points: 0, isComplete: false };
   }
-  return { points: through, isComplete: false };
+  for (let point = 0; point <= MAX_POINTS; point++)
+    if (!hasPaused(point) && point > 0) return { points: point - 1, isComplete: true };
+  return { points: MAX_POINTS, isComplete: false };
 }
 
 /**
@@ -55,7 +63,7 @@ function explain(play: PlayPoint, point: number, run: PausedRun, isFirst: boolea
   return new SeededFailure(last + 1, shown.failure ?? run.failure);
 }
 
-/** Says what a passing case has tried. It's empty if no thread was ever paused. */
+/** Says what a passing case has tried. It's empty if no point was covered. */
 export function describeCoverage(all: readonly Coverage[]): string {
   const points = all.reduce((sum, each) => sum + each.points, 0);
   if (points === 0) return '';
