@@ -1,5 +1,5 @@
 /** What the coach knows about the learner. It never has a word from a story, a résumé or a system of their own. */
-import { conversationOf, scenarioOf, type PastInterview } from '../interview/past.ts';
+import { isPersonalRound, scenarioOf, type PastInterview } from '../interview/past.ts';
 import { LEVEL_NAMES } from '../interview/review.ts';
 import { stateMistake } from '../mistakes/in-interviews.ts';
 import type { Mistake } from '../mistakes/mistake.ts';
@@ -90,9 +90,7 @@ function tellMistake(mistake: Mistake, past: readonly PastInterview[]): string |
     default: {
       const round = past.find(({ at }) => at === mistake.at);
       if (!round || !(round.kind === 'technical' || scenarioOf(round))) return undefined;
-      // The feedback on a round that began with stories may cite them in any sentence.
-      const hasStories = round.isFull === true || conversationOf(round)?.round === 'full';
-      if (hasStories && mistake.kind === 'gap') return 'has a gap from a mock interview';
+      if (isPersonalRound(round) && mistake.kind === 'gap') return 'has a gap from a mock interview';
       return `in a mock interview: ${brief(stateMistake(mistake))}`;
     }
   }

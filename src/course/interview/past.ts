@@ -110,6 +110,12 @@ export const conversationOf = memoized(({ panel }: PastInterview) => {
   return success ? output.conversation : undefined;
 });
 
+/** Whether it had the learner's stories or project, which any sentence of its feedback may cite. */
+export function isPersonalRound(interview: PastInterview): boolean {
+  const { kind, isFull = false } = interview;
+  return kind === 'behavioral' || kind === 'project' || isFull || conversationOf(interview)?.round === 'full';
+}
+
 /** Whether an interviewer judged it, and not code or the points of an earlier version. */
 export function wasSpoken(interview: PastInterview): boolean {
   const conversation = conversationOf(interview);

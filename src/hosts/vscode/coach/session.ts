@@ -5,11 +5,13 @@ import { EMPTY_THREAD, THREAD_CONTEXT, type CoachThread } from '#course/coach/th
 import { advanceThread, type LearnerMove } from '#course/coach/turns.ts';
 import { dataOf } from '#course/coach/view.ts';
 import type { DriverEvent } from '#course/interview/talk/steps.ts';
+import { roundOfGapQuestion } from '#course/mistakes/in-feedback.ts';
 import { DialogueDriver } from '../conversation/driver.ts';
 import { markCoached } from '../course/coached.ts';
 import type { Disposable } from '../disposables.ts';
 import { inBackground } from '../errors.ts';
 import type { DocumentStore } from '../storage/document-store.ts';
+import { hasPersonalGaps } from '../storage/lists.ts';
 import { COACH_THREADS } from '../storage/threads.ts';
 import { loadMaterial, takeSnapshot, type PageSnapshot } from './material.ts';
 import type { PageInView } from './page-tracker.ts';
@@ -63,7 +65,10 @@ export class ThreadSession implements Disposable {
         const has = { code: hasCode, progress: material.learner !== '' };
         const shared = (['code', 'progress'] as const).filter((what) => has[what]);
         this.included = { request: this.thread.request, shared };
-        return { prompts: coachRequests(this.thread, material), isPersonal: !material.brief.isAboutCourse };
+        const round = roundOfGapQuestion(this.key);
+        const isPersonal =
+          !material.brief.isAboutCourse || (round !== undefined && hasPersonalGaps(services.documents, round));
+        return { prompts: coachRequests(this.thread, material), isPersonal };
       },
       report: (event) => inBackground(services.vscode, this.report(event)),
       changed: () => viewer.changed(),

@@ -12,8 +12,11 @@ import {
 } from '#course/interview/review.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
+import type { ModelRequest } from './ask.ts';
 import type { LanguageModels } from './language-models.ts';
 import { ModelFailure, type ChatPrompt } from './model.ts';
+
+type ReviewOrder = ReviewRequest & Pick<ModelRequest, 'isPersonal'>;
 
 /**
  * Holds the one review that a panel awaits from a language model, or the reason why it failed. A new request stops the
@@ -42,7 +45,7 @@ export class AnswerReviewer implements Disposable {
   }
 
   /** @param done gets the review, unless the answers are gone by then */
-  read(model: string, request: ReviewRequest, done: (review: ModelReview) => Promise<void>): void {
+  read(model: string, request: ReviewOrder, done: (review: ModelReview) => Promise<void>): void {
     this.forget();
     const reading = new AbortController();
     this.reading = reading;
@@ -71,14 +74,15 @@ export class AnswerReviewer implements Disposable {
   }
 
   /** The model is asked once more for what its first reply lacks. */
-  private async ask(model: string, request: ReviewRequest, signal: AbortSignal): Promise<ModelReview> {
+  private async ask(model: string, request: ReviewOrder, signal: AbortSignal): Promise<ModelReview> {
     const versions = reviewPrompts(request);
+    const { isPersonal = false } = request;
     const replyTo = async (...after: ChatPrompt): Promise<string> => {
       const prompts = versions.map((text): ChatPrompt => [{ role: 'user', text }, ...after]);
       let partial = '';
       const onText = (text: string): void => void (partial = text);
       try {
-        return await this.models.ask(model, { prompts, reasoning: 'high', signal, onText });
+        return await this.models.ask(model, { prompts, reasoning: 'high', isPersonal, signal, onText });
       } catch (error) {
         // A reply that was cut off still counts if we can tell what it lacks.
         const isCut = error instanceof ModelFailure && error.kind === 'length';

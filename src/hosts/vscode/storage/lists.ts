@@ -2,11 +2,20 @@
 import { PROJECTS, STORIES, type Project, type Story } from '#course/experience/work.ts';
 import { listUnfinishedRounds } from '#course/interview/legacy/index.ts';
 import { FORMER_ROUNDS } from '#course/interview/legacy/past/index.ts';
-import { FINISHED_ROUNDS, withFormerRounds, type PastInterview } from '#course/interview/past.ts';
+import { FINISHED_ROUNDS, isPersonalRound, withFormerRounds, type PastInterview } from '#course/interview/past.ts';
 import type { Collection, Documents } from './documents.ts';
 
 export function listFinishedRounds(documents: Documents): PastInterview[] {
   return withFormerRounds(listByAge(documents, FINISHED_ROUNDS), listByAge(documents, FORMER_ROUNDS));
+}
+
+/**
+ * Whether a round's gaps may cite the learner's stories or project. Those of a round that is gone may, too.
+ * @param at when the round began
+ */
+export function hasPersonalGaps(documents: Documents, at: number): boolean {
+  const round = listFinishedRounds(documents).find((each) => each.at === at);
+  return !round || isPersonalRound(round);
 }
 
 /** The behavioral rounds that an earlier version has left unfinished. */

@@ -28,6 +28,7 @@ import { Disposables, type Disposable } from '../../disposables.ts';
 import { inBackground } from '../../errors.ts';
 import { AnswerReviewer } from '../../language-model/answer-reviewer.ts';
 import { readSetting } from '../../settings.ts';
+import { hasPersonalGaps } from '../../storage/lists.ts';
 import { loadJudge } from '../questions/judge.ts';
 import type { SavedSet } from '../questions/question-sets.ts';
 import { ChallengeRunner } from './challenge-runner.ts';
@@ -76,7 +77,7 @@ export class InterviewSession implements Disposable {
       describe: () => ({ model: this.round.value.conversation!.model, context: currentContext(this.interview) }),
       write: async (awaited) => ({
         prompts: requestsFor(this.interview, awaited, await this.loadGuide()),
-        isPersonal: set.round !== 'design',
+        isPersonal: this.isPersonal,
       }),
       report: (event) => inBackground(services.vscode, this.apply(event)),
       changed,
@@ -188,7 +189,7 @@ export class InterviewSession implements Disposable {
   /** Has a language model review the interview. */
   async read(model: string, level: Seniority | null): Promise<void> {
     if (this.interview.phase.kind === 'review')
-      this.reader.read(model, await this.request(level), async (review) => {
+      this.reader.read(model, { ...(await this.request(level)), isPersonal: this.isPersonal }, async (review) => {
         const practice = await practiceLater(this.services, review.practice);
         await this.dispatch({ kind: 'reviewed', review, level, practice });
       });
@@ -211,6 +212,12 @@ export class InterviewSession implements Disposable {
       outcomes: this.outcomes,
       readBackground: () => readBackground(this.services, this.packs),
     };
+  }
+
+  /** Whether its requests may have the learner's stories or project, which a design round gets with a recalled gap. */
+  private get isPersonal(): boolean {
+    const { recalled = [] } = this.round.value.conversation ?? {};
+    return this.set.round !== 'design' || recalled.some(({ at }) => hasPersonalGaps(this.services.documents, at));
   }
 
   private apply(event: InterviewEvent): Promise<void> {

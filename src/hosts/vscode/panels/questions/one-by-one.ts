@@ -1,6 +1,6 @@
 /** The questions of a topic or a practice set in the question panel. Each answer gets its feedback at once. */
 import { UserError } from '#shared/util/user-error.ts';
-import { findGapOf, isAboutGap } from '#course/mistakes/in-feedback.ts';
+import { findGapOf, isAboutGap, roundOfGapQuestion } from '#course/mistakes/in-feedback.ts';
 import { idOfMistake } from '#course/mistakes/in-interviews.ts';
 import { subjectOfPast } from '../../interview-results.ts';
 import type * as vscode from 'vscode';
@@ -46,7 +46,7 @@ import { SavedTryouts, Tryouts } from '../../designs/tryouts.ts';
 import { Disposables } from '../../disposables.ts';
 import { AnswerReviewer } from '../../language-model/answer-reviewer.ts';
 import { AnswerAssessments } from '../../designs/answer-assessments.ts';
-import { listFinishedRounds } from '../../storage/lists.ts';
+import { hasPersonalGaps, listFinishedRounds } from '../../storage/lists.ts';
 import { attachmentKeyOf, digestOfAnswer } from '../../storage/texts.ts';
 import type { PanelContent, ShownItem } from '../content.ts';
 import { ArgumentAttempts, isArgument } from './argument-attempts.ts';
@@ -629,7 +629,9 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
   }
 
   private read(model: string): Promise<QuestionsState> {
-    this.reader.read(model, this.request(), async ({ points: [points = []], summary }) => {
+    const round = roundOfGapQuestion(keyOf(this.shown));
+    const isPersonal = round !== undefined && hasPersonalGaps(this.services.documents, round);
+    this.reader.read(model, { ...this.request(), isPersonal }, async ({ points: [points = []], summary }) => {
       this.review = { points: [...points], summary, practice: [] };
       await this.recordCovered(metPoints(points), 'model');
     });
