@@ -13,15 +13,15 @@
  */
 import type { LinearizabilityBudget } from '../linearizability/check.ts';
 import { chain, readsFrom } from './arrows.ts';
-import { GENEROUS, runWithinBudget, type Meter } from './meter.ts';
+import { checkRegisters } from './check-registers.ts';
+import { GENEROUS, type Meter } from './meter.ts';
 import { holdOrders, buildViewOrder, buildWholeOrder } from './orders.ts';
 import { Pasts } from './pasts.ts';
 import { buildConflict, reasonOf, findPath } from './reasons.ts';
 import { nameOfRegister, type RegisterHistory } from './register-history.ts';
-import { INITIAL, OPEN, readsOf, indexRegisters, type Registers, type ReadSources } from './registers.ts';
+import { INITIAL, OPEN, readsOf, type Registers, type ReadSources } from './registers.ts';
 import { Relation, type RelationEdge } from './relation.ts';
 import { decideSources, type Judge, type SourcesJudgment } from './sources.ts';
-import { findThinAirRead } from './thin-air.ts';
 import type { Consistency, ViolationReason } from './verdict.ts';
 import { findCycle, drawAll, drawOnce, initialConflict } from './versions.ts';
 
@@ -36,10 +36,7 @@ export function checkCausal(
   variant: CausalVariant,
   budget: LinearizabilityBudget = GENEROUS,
 ): Consistency {
-  const registers = indexRegisters(history);
-  const thinAir = findThinAirRead(history, registers);
-  if (thinAir) return { kind: 'violated', reason: thinAir };
-  return runWithinBudget(budget, (meter) => {
+  return checkRegisters(history, budget, (registers, meter) => {
     holdOrders(registers, meter);
     const { reads, judge } = new CausalQuestion(registers, variant, meter);
     return decideSources(registers, reads, judge, meter);

@@ -10,15 +10,15 @@
  */
 import type { LinearizabilityBudget } from '../linearizability/check.ts';
 import { chain, readsFrom } from './arrows.ts';
-import { GENEROUS, runWithinBudget } from './meter.ts';
+import { checkRegisters } from './check-registers.ts';
+import { GENEROUS } from './meter.ts';
 import { holdOrders, buildViewOrder } from './orders.ts';
 import { Pasts } from './pasts.ts';
 import { reasonOf } from './reasons.ts';
 import type { RegisterHistory } from './register-history.ts';
-import { readsOf, indexRegisters, writesOf, type Registers } from './registers.ts';
+import { readsOf, writesOf, type Registers } from './registers.ts';
 import { Relation } from './relation.ts';
 import { decideEach, type Judge } from './sources.ts';
-import { findThinAirRead } from './thin-air.ts';
 import type { Consistency } from './verdict.ts';
 import { drawAll } from './versions.ts';
 
@@ -27,10 +27,7 @@ import { drawAll } from './versions.ts';
  * @throws UserError for an invalid history
  */
 export function checkPram(history: RegisterHistory, budget: LinearizabilityBudget = GENEROUS): Consistency {
-  const registers = indexRegisters(history);
-  const thinAir = findThinAirRead(history, registers);
-  if (thinAir) return { kind: 'violated', reason: thinAir };
-  return runWithinBudget(budget, (meter) => {
+  return checkRegisters(history, budget, (registers, meter) => {
     holdOrders(registers, meter);
     const pasts = new Pasts(registers, meter);
     const questions = registers.sessions.map((session) => ({

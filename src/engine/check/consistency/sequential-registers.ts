@@ -5,16 +5,16 @@
  */
 import type { LinearizabilityBudget } from '../linearizability/check.ts';
 import { chain, readsFrom } from './arrows.ts';
-import { GENEROUS, runWithinBudget, type Meter } from './meter.ts';
+import { checkRegisters } from './check-registers.ts';
+import { GENEROUS, type Meter } from './meter.ts';
 import type { Guide } from './order-search.ts';
 import { Pasts } from './pasts.ts';
 import { reasonOf } from './reasons.ts';
 import { registersByKey, type RegisterHistory } from './register-history.ts';
-import { INITIAL, OPEN, readsOf, indexRegisters, writesOf, type Registers, type ReadSources } from './registers.ts';
+import { INITIAL, OPEN, readsOf, writesOf, type Registers, type ReadSources } from './registers.ts';
 import { Relation } from './relation.ts';
 import { findOrder, searchSequential } from './sequential.ts';
 import { decideSources, type Judge } from './sources.ts';
-import { findThinAirRead } from './thin-air.ts';
 import type { Consistency } from './verdict.ts';
 import { drawAll, drawArrow, type VersionCycle } from './versions.ts';
 
@@ -29,10 +29,7 @@ export function checkSequentialRegisters(
   history: RegisterHistory,
   budget: LinearizabilityBudget = GENEROUS,
 ): Consistency {
-  const registers = indexRegisters(history);
-  const thinAir = findThinAirRead(history, registers);
-  if (thinAir) return { kind: 'violated', reason: thinAir };
-  return runWithinBudget(budget, (meter) => {
+  return checkRegisters(history, budget, (registers, meter) => {
     const question = new TotalOrder(registers, new Pasts(registers, meter));
     const drawn = meter.attempt(SHARE * budget.moves, (limited) =>
       decideSources(registers, question.reads, question.judge, limited),

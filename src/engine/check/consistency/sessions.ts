@@ -25,16 +25,16 @@
  */
 import type { LinearizabilityBudget } from '../linearizability/check.ts';
 import { chain, ownWrites, readsFrom, versionChains, writesAfterReads } from './arrows.ts';
-import { GENEROUS, runWithinBudget, type Meter } from './meter.ts';
+import { checkRegisters } from './check-registers.ts';
+import { GENEROUS, type Meter } from './meter.ts';
 import { findMonotonicReads } from './monotonic-reads.ts';
 import { holdOrders, buildVersionOrder } from './orders.ts';
 import { Pasts } from './pasts.ts';
 import { reasonOf } from './reasons.ts';
 import type { RegisterHistory } from './register-history.ts';
-import { readsOf, indexRegisters, writesOf, type Registers } from './registers.ts';
+import { readsOf, writesOf, type Registers } from './registers.ts';
 import { Relation, type RelationEdge } from './relation.ts';
 import { decideEach, decideSources, type Judge } from './sources.ts';
-import { findThinAirRead } from './thin-air.ts';
 import type { Consistency } from './verdict.ts';
 import { drawOnce } from './versions.ts';
 
@@ -89,10 +89,7 @@ export function checkSession(
   guarantee: SessionGuarantee,
   budget: LinearizabilityBudget = GENEROUS,
 ): Consistency {
-  const registers = indexRegisters(history);
-  const thinAir = findThinAirRead(history, registers);
-  if (thinAir) return { kind: 'violated', reason: thinAir };
-  return runWithinBudget(budget, (meter) => {
+  return checkRegisters(history, budget, (registers, meter) => {
     holdOrders(registers, meter);
     const pasts = { seen: new Pasts(registers, meter), applied: new Pasts(registers, meter) };
     const views = registers.sessions.map((session) => new View(registers, pasts, guarantee, session));

@@ -1,18 +1,12 @@
 /** Amazon's statements about the throughput of a DynamoDB table. */
 import { table } from '../measurements/dynamodb.ts';
 import type { PublishedRow, PublishedTable } from '../table.ts';
+import { about, row } from './rows.ts';
 
 const GUIDE = 'Amazon, DynamoDB Developer Guide';
 
 function rate(reproduction: string, quantity: string, what: string, value: number): PublishedRow {
-  return {
-    id: `${reproduction}, ${quantity}`,
-    what,
-    unit: 'qps',
-    claim: { kind: 'relative', value, tolerance: 0.05, stated: false },
-    reproduction,
-    quantity,
-  };
+  return row(reproduction, quantity, what, 'qps', about(value));
 }
 
 export const dynamoTables: readonly PublishedTable[] = [

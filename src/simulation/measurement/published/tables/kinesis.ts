@@ -1,20 +1,9 @@
 /** Amazon's statements about Kinesis shards, and figures that follow from them. */
 import { table } from '../measurements/kinesis.ts';
-import type { PublishedRow, PublishedTable } from '../table.ts';
+import type { PublishedTable } from '../table.ts';
+import { about, row } from './rows.ts';
 
 const GUIDE = 'Amazon, Kinesis Data Streams Developer Guide';
-
-function row(
-  reproduction: string,
-  quantity: string,
-  what: string,
-  unit: PublishedRow['unit'],
-  claim: PublishedRow['claim'],
-): PublishedRow {
-  return { id: `${reproduction}, ${quantity}`, what, unit, claim, reproduction, quantity };
-}
-
-const about = (value: number): PublishedRow['claim'] => ({ kind: 'relative', value, tolerance: 0.05, stated: false });
 
 export const kinesisTables: readonly PublishedTable[] = [
   {

@@ -1,21 +1,9 @@
 /** Amazon's statements about Lambda's limits and retries, and figures that follow from them. */
 import { table } from '../measurements/lambda.ts';
-import type { PublishedRow, PublishedTable } from '../table.ts';
+import type { PublishedTable } from '../table.ts';
+import { about, exactly, row } from './rows.ts';
 
 const GUIDE = 'Amazon, Lambda Developer Guide';
-
-function row(
-  reproduction: string,
-  quantity: string,
-  what: string,
-  unit: PublishedRow['unit'],
-  claim: PublishedRow['claim'],
-): PublishedRow {
-  return { id: `${reproduction}, ${quantity}`, what, unit, claim, reproduction, quantity };
-}
-
-const about = (value: number): PublishedRow['claim'] => ({ kind: 'relative', value, tolerance: 0.05, stated: false });
-const exactly = (value: number): PublishedRow['claim'] => ({ kind: 'absolute', value, tolerance: 0, stated: true });
 
 export const lambdaTables: readonly PublishedTable[] = [
   {

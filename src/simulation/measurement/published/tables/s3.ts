@@ -1,21 +1,9 @@
 /** Amazon's statements about S3 under load and contention. */
 import { table } from '../measurements/s3.ts';
-import type { PublishedRow, PublishedTable } from '../table.ts';
+import type { PublishedTable } from '../table.ts';
+import { about, exactly, row } from './rows.ts';
 
 const GUIDE = 'Amazon, S3 User Guide';
-
-function row(
-  reproduction: string,
-  quantity: string,
-  what: string,
-  unit: PublishedRow['unit'],
-  claim: PublishedRow['claim'],
-): PublishedRow {
-  return { id: `${reproduction}, ${quantity}`, what, unit, claim, reproduction, quantity };
-}
-
-const rate = (value: number): PublishedRow['claim'] => ({ kind: 'relative', value, tolerance: 0.05, stated: false });
-const exactly = (value: number): PublishedRow['claim'] => ({ kind: 'absolute', value, tolerance: 0, stated: true });
 
 export const s3Tables: readonly PublishedTable[] = [
   {
@@ -29,9 +17,9 @@ export const s3Tables: readonly PublishedTable[] = [
     remark:
       'Amazon promises at least 11,000 reads a second for each partitioned prefix, and 503 responses while it scales. The model takes the floor for a ceiling, and splits after five minutes.',
     rows: [
-      row(table.split, 'served before', 'Served before the split', 'qps', rate(11_000)),
-      row(table.split, 'refused before', 'Refused with 503 before the split', 'qps', rate(3_000)),
-      row(table.split, 'served after', 'Served after it', 'qps', rate(14_000)),
+      row(table.split, 'served before', 'Served before the split', 'qps', about(11_000)),
+      row(table.split, 'refused before', 'Refused with 503 before the split', 'qps', about(3_000)),
+      row(table.split, 'served after', 'Served after it', 'qps', about(14_000)),
     ],
   },
   {
