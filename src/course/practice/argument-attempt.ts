@@ -41,7 +41,9 @@ export function beginAttempt(stepCount: number, number: number): ArgumentAttempt
   return { number, phase: 'explaining', steps: Array.from({ length: stepCount }, () => ({ isMade: false })) };
 }
 
-export function statusOf({ isMade, help }: Step): 'alone' | 'helped' | 'remaining' {
+export type StepStatus = 'alone' | 'helped' | 'remaining';
+
+export function statusOf({ isMade, help }: Step): StepStatus {
   if (isMade) return help ? 'helped' : 'alone';
   return help === 'shown' ? 'helped' : 'remaining';
 }

@@ -1,5 +1,6 @@
 /** What a brief says about the steps of an argument that the coach examines. */
 import * as v from 'valibot';
+import type { StepStatus } from '../../practice/argument-attempt.ts';
 
 /** A scene of the course that shows what breaks without a step. */
 export const StepScene = v.object({
@@ -14,7 +15,7 @@ export type StepScene = v.InferOutput<typeof StepScene>;
 
 /** A step at the time of the learner's message. */
 export interface ExaminedStep {
-  readonly status: 'alone' | 'helped' | 'remaining';
+  readonly status: StepStatus;
   /** Whether the page or the examiner has helped with it. */
   readonly hasHelp: boolean;
   /** Absent unless the brief has the account of its run. */

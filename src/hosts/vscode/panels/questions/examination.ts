@@ -1,7 +1,7 @@
 /** What an argument's page hands to the coach, who examines the learner. */
 import type { ArgumentQuestion } from '#course/pack/arguments.ts';
 import type { DistributedSystemsTopic } from '#course/pack/model.ts';
-import type { ExaminerMarks, Help } from '#course/practice/argument-attempt.ts';
+import type { ExaminerMarks, Help, StepStatus } from '#course/practice/argument-attempt.ts';
 
 export interface Examination {
   /** The key of its thread: the question's, "#" and the number of the attempt. */
@@ -10,7 +10,7 @@ export interface Examination {
   readonly topic: DistributedSystemsTopic;
   readonly question: ArgumentQuestion;
   /** The steps as they are now. A step with `help` can't be made alone anymore. */
-  readSteps(): readonly { readonly status: 'alone' | 'helped' | 'remaining'; readonly help?: Help | undefined }[];
+  readSteps(): readonly { readonly status: StepStatus; readonly help?: Help | undefined }[];
   /** Call it once for each reply. It also works after the page has closed, but not after the attempt has ended. */
   mark(marks: ExaminerMarks): Promise<void>;
 }
