@@ -65,6 +65,7 @@ export const restrictions: readonly Restriction[] = [
   { ...ofEngine('check'), path: 'src/design/flow/engine' },
   { path: 'src/design', packages: ['valibot'] },
   { path: 'src/design/drawing/import', packages: ['valibot', 'fflate', 'htmlparser2'] },
+  { path: 'src/design/report/overview.ts', packages: ['dequal'] },
 
   // A simulation's model keeps to the engine's rules too. It may build on other models, but never on words or views.
   { ...ofEngine('building-blocks'), path: 'src/simulation/**/model' },

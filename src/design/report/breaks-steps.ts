@@ -6,17 +6,27 @@ import type { Breaks, Progress, ReportRow } from './answers.ts';
 import type { ReportBudget } from './budget.ts';
 import { unchecked, type EstimateClaim } from './confirmation.ts';
 import { compareEffects, type Effect } from './effect.ts';
+import type { Checkup } from './overview.ts';
 import { about, firstOf } from './words.ts';
 
 /** A claim as plain data. The rest is the same on every thread. */
 type Claim = Omit<EstimateClaim, 'failure' | 'usual'>;
 
+/** What the runs without a failure have shown. One thread makes them, and the steps bring this to the others. */
+export interface Basis extends Pick<Checkup, 'breaches'> {
+  /** The load at which failures strike. */
+  readonly load: number;
+}
+
 /** `failure` is an index into the outline's `causes`. */
 export type Step =
-  | { readonly kind: 'outline' | 'limit' }
-  | { readonly kind: 'estimate'; readonly failure: number }
+  | { readonly kind: 'outline' }
+  | { readonly kind: 'basis' }
+  | { readonly kind: 'limit'; readonly basis: Basis }
+  | { readonly kind: 'estimate'; readonly basis: Basis; readonly failure: number }
   | {
       readonly kind: 'check';
+      readonly basis: Basis;
       readonly failure: number;
       readonly row: ReportRow;
       readonly claim: Claim;
@@ -33,6 +43,7 @@ export type StepResult =
       readonly sizing: string;
       readonly notes: readonly string[];
     }
+  | { readonly kind: 'basis'; readonly basis: Basis }
   | { readonly kind: 'limit'; readonly row: ReportRow; readonly notes: readonly string[]; readonly isExact: boolean }
   | {
       readonly kind: 'estimate';
@@ -75,11 +86,12 @@ export function* assembleBreaks(budget: ReportBudget, onProgress: (progress: Pro
     }
   }
 
-  const { causes, order, sizing, notes } = yield* ask({ kind: 'outline' }, [{ kind: 'limit' }]);
+  const { causes, order, sizing, notes } = yield* ask({ kind: 'outline' }, []);
   const announce = announcer(2 * causes.length + 1, onProgress);
-  const estimates = order.map((failure) => ({ kind: 'estimate', failure }) as const);
   announce('Raising the load');
-  const limit = yield* ask({ kind: 'limit' }, estimates);
+  const { basis } = yield* ask({ kind: 'basis' }, []);
+  const estimates = order.map((failure) => ({ kind: 'estimate', basis, failure }) as const);
+  const limit = yield* ask({ kind: 'limit', basis }, estimates);
 
   const tried: ResultOf<'estimate'>[] = [];
   for (const step of estimates) {
@@ -103,9 +115,9 @@ export function* assembleBreaks(budget: ReportBudget, onProgress: (progress: Pro
     const ahead = tried
       .slice(rows.length + 1)
       .flatMap(({ failure, row, claim }): Step[] =>
-        claim && claim.steps <= allowed ? [{ kind: 'check', failure, row, claim, allowed: most }] : [],
+        claim && claim.steps <= allowed ? [{ kind: 'check', basis, failure, row, claim, allowed: most }] : [],
       );
-    const check = yield* ask({ kind: 'check', failure, row, claim, allowed }, ahead);
+    const check = yield* ask({ kind: 'check', basis, failure, row, claim, allowed }, ahead);
     budget.charge(check);
     rows.push(check.row);
   }

@@ -2,6 +2,7 @@
  * Checks the rows of scaled runs against short exact ones. A whole incident would take minutes at a high load, so an
  * exact run goes only until the row's symptom shows at about the size that the row gives it.
  */
+import { memoized } from '#shared/util/memoized.ts';
 import { percent } from '#shared/util/numbers.ts';
 import { experienceOf, type Second } from '../run/measurements.ts';
 import { SECOND } from '#engine/sim/time.ts';
@@ -12,7 +13,7 @@ import { scheduleOf, type Failure } from './failures.ts';
 import { excessBacklog, hasErrors, isSlow, type UsualMetrics, type Incident } from './incident.ts';
 import { loadFrom, PACE, tellLevel, warmUpOf, wayOf } from './load.ts';
 import { findVanishedCalls } from './spread.ts';
-import { STRAINED, Trial, type Span } from './trial.ts';
+import { STRAINED, Trial, type Span, type WarmUp } from './trial.ts';
 
 /** What an estimate says, and what it takes to check it. */
 export interface EstimateClaim {
@@ -109,7 +110,7 @@ export function confirmRow(
   const { failure, symptom, size, onset } = claim;
   const allowed = budget.forCheck;
   if (claim.steps > allowed) return unchecked(row);
-  const run = prepareExactRun(claim);
+  const run = startExactRun(claim, allowed);
   const { trial, start } = run;
   const name = trial.scale === 1 ? 'An exact run' : `A finer run, in which one request stands for ${trial.scale},`;
   const end = start + Math.max(onset + GRACE, failure.lasts + 1);
@@ -118,7 +119,6 @@ export function confirmRow(
   let other: Sighting | undefined;
   while (trial.now < end && trial.steps < allowed && !reaches(worst, size)) {
     trial.runUntil(trial.now + 1);
-    if (trial.now <= start) continue;
     const sighting = (of: Symptom): Sighting | undefined => SIGHTINGS[of](run, [trial.now - 1, trial.now]);
     const seen = sighting(symptom);
     if (seen && (seen.size ?? Infinity) > (worst?.size ?? 0)) worst = seen;
@@ -159,10 +159,13 @@ function exactScaleOf({ load }: UsualMetrics): number {
   return Math.ceil(load / PACE.exact);
 }
 
+const exactWarmUpAt = memoized(({ trial }: UsualMetrics): WarmUp => ({ seconds: warmUpOf(trial.plan) }));
+
 /** The run is idle for as much of its warm-up as requests don't need to get everywhere. */
-function prepareExactRun({ failure, usual }: EstimateClaim): Run {
+function startExactRun({ failure, usual }: EstimateClaim, allowed: number): Run {
   const { design, plan } = usual.trial;
-  const start = warmUpOf(plan);
+  const warmUp = exactWarmUpAt(usual);
+  const start = warmUp.seconds;
   const idle = Math.max(0, start - Math.max(MIN_WARM_UP, (2 * wayOf(plan)) / SECOND));
   const schedule = [
     ...(idle > 0 ? loadFrom(0, design, 0) : []),
@@ -172,7 +175,7 @@ function prepareExactRun({ failure, usual }: EstimateClaim): Run {
   return {
     failure,
     usual,
-    trial: new Trial(design, exactScaleOf(usual), schedule),
+    trial: new Trial(design, exactScaleOf(usual), schedule).warmUp(warmUp, allowed),
     start,
     repair: start + failure.lasts,
   };

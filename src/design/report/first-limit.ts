@@ -33,7 +33,7 @@ export function findFirstLimit(checkup: Checkup): LoadLimit {
   let row: ReportRow | undefined;
   return {
     load,
-    // The row takes a long run, which a thread that needs only the load is spared.
+    // The row takes a long run, for which the failures, which need only the load, shouldn't wait.
     get row() {
       row ??= buildRow(own, testWhileBacklogGrows(applyCounts(design, counts), raised, PACE.medium), saturation);
       return counts.length > 0 ? { ...row, replay: { ...row.replay, counts } } : row;

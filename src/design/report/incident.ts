@@ -2,11 +2,12 @@
 import type { Design } from '../run/design.ts';
 import type { Part } from '../run/part.ts';
 import { greatest } from '#shared/util/greatest.ts';
+import { memoized } from '#shared/util/memoized.ts';
 import { experienceOf } from '../run/measurements.ts';
 import { MILLISECOND, SECOND, type Micros } from '#engine/sim/time.ts';
 import { scheduleOf, type Failure } from './failures.ts';
 import { backlogGrowth, loadFrom, PACE, testLoad, trialAt, warmUpOf, wayOf, type LoadTest } from './load.ts';
-import { requestGoalsOf, Trial, type Breach, type Span } from './trial.ts';
+import { requestGoalsOf, Trial, type Breach, type Span, type WarmUp } from './trial.ts';
 
 /** Seconds for which a design is watched after the repair. */
 export const WATCH = 60;
@@ -54,11 +55,14 @@ export function measureBaseline(design: Design, load: number): UsualMetrics {
   return { ...test, p99, errors: experienceOf(seconds).errors };
 }
 
+const warmUpAt = memoized(({ trial }: UsualMetrics): WarmUp => ({ seconds: warmUpOf(trial.plan) + 1 }));
+
 export function runIncident(usual: UsualMetrics, failure: Failure): Incident {
   const { design, plan } = usual.trial;
-  const start = warmUpOf(plan) + 1;
+  const warmUp = warmUpAt(usual);
+  const start = warmUp.seconds;
   const repair = start + failure.lasts;
-  const trial = trialAt(design, usual.load, PACE.coarse, scheduleOf(failure, start));
+  const trial = trialAt(design, usual.load, PACE.coarse, scheduleOf(failure, start)).warmUp(warmUp);
   const calm = Math.max(CALM, Math.ceil((SLOW_WORK * wayOf(plan)) / SECOND));
   const failing: number[] = [];
   const slow: number[] = [];

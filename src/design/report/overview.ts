@@ -1,4 +1,5 @@
 /** A design with nothing broken: its goals, where requests wait, and the cost. */
+import { dequal } from 'dequal';
 import { percent } from '#shared/util/numbers.ts';
 import type { Part } from '../run/part.ts';
 import { capitalized, listed } from '#shared/util/text.ts';
@@ -48,7 +49,15 @@ const EXACT_RUNS = [
  * @throws UserError that says why the design can't run
  */
 export function buildOverview(design: Design): Overview {
-  return tellCheckup(checkUp(withPlainLabels(design), ownLoad(design)));
+  return tellCheckup(checkUpAtOwnLoad(withPlainLabels(design)));
+}
+
+/** "What breaks first?" follows a design's overview on the same thread, and begins with the same runs. */
+let latest: { readonly design: Design; readonly checkup: Checkup } | undefined;
+
+export function checkUpAtOwnLoad(design: Design): Checkup {
+  if (!latest || !dequal(latest.design, design)) latest = { design, checkup: checkUp(design, ownLoad(design)) };
+  return latest.checkup;
 }
 
 export function checkUp(design: Design, load: number): Checkup {

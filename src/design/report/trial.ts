@@ -1,5 +1,5 @@
 /** A run of a design that records no trace, and what it has measured. Times are whole seconds unless they are `Micros`. */
-import type { Monitor, Violation } from '#engine/check/monitor.ts';
+import type { Violation } from '#engine/check/monitor.ts';
 import { goalsOf, type Design } from '../run/design.ts';
 import { isServiceLevel } from '../run/goals.ts';
 import { allSeconds, secondsOf, usersSeconds, type ArrowSecond, type Second } from '../run/measurements.ts';
@@ -10,7 +10,7 @@ import { RequestMonitor } from '../run/request-monitor.ts';
 import { designSystem } from '../run/system.ts';
 import type { NodeId } from '#engine/sim/process.ts';
 import type { Schedule } from '#engine/sim/schedule.ts';
-import { Simulator } from '#engine/sim/simulator.ts';
+import { Simulator, type Checkpoint } from '#engine/sim/simulator.ts';
 import { SECOND, type Micros } from '#engine/sim/time.ts';
 import { applyAutoscaling } from './capacity/sizing.ts';
 import type { DesignReplay } from './answers.ts';
@@ -26,6 +26,21 @@ export interface Takeover {
   readonly at: Micros;
   readonly node: NodeId;
   readonly note: Extract<DesignNote, { note: 'failed-over' }> | { readonly note: 'avoiding'; readonly callee: NodeId };
+}
+
+/** The time before a failure strikes, which is the same in the trials of all failures. */
+export interface WarmUp {
+  readonly seconds: number;
+  /** The state at its end, once a trial has run that far. */
+  end?: TrialState;
+}
+
+interface TrialState {
+  readonly simulator: Checkpoint<DesignMessage>;
+  readonly monitor: unknown;
+  readonly breaches: readonly Breach[];
+  readonly takeovers: readonly Takeover[];
+  readonly cutOff: readonly NodeId[];
 }
 
 type NumbersOf<Of> = { [Field in keyof Of]: Of[Field] extends number ? Field : never }[keyof Of];
@@ -54,7 +69,7 @@ export class Trial {
   private readonly seed: number;
   private readonly schedule: Schedule;
   private readonly simulator: Simulator<DesignMessage>;
-  private readonly monitor: Monitor<DesignMessage> | undefined;
+  private readonly monitor: RequestMonitor | undefined;
 
   /** @param actions the actions to schedule, in any order */
   constructor(design: Design, scale: number, actions: Schedule, seed = 1) {
@@ -86,23 +101,28 @@ export class Trial {
   }
 
   runUntil(second: number): this {
-    const { simulator, monitor, breaches } = this;
     // Boxes write a second down at its very end.
-    while (simulator.advance(second * SECOND + 2)) {
-      for (const note of simulator.lastNotes as readonly DesignNote[]) {
-        if (note.note === 'opened') this.cutOff.add(note.callee);
-        if (note.note === 'failed-over' || note.note === 'avoiding')
-          this.takeovers.push({ at: simulator.now, node: simulator.lastNode, note: note as Takeover['note'] });
-      }
-      if (!monitor) continue;
-      for (const violation of monitor.afterStep(simulator)) {
-        if (!breaches.has(violation.property))
-          breaches.set(violation.property, { ...violation, replay: this.replayAt(simulator.now / SECOND) });
-      }
-    }
+    this.advance(second * SECOND + 2);
     this.now = Math.max(this.now, second);
     this.stops.set(this.now, this.steps);
     return this;
+  }
+
+  /**
+   * Takes a new trial through a warm-up, which only the first trial has to simulate. All that share it must have the
+   * same design, scale and seed, and the same schedule before its end.
+   * @param allowed it stops at the first second by which it has taken this many steps
+   */
+  warmUp(shared: WarmUp, allowed = Infinity): this {
+    if (shared.end && shared.end.simulator.step < allowed) {
+      this.restore(shared.end);
+    } else {
+      while (this.now < shared.seconds - 1 && this.steps < allowed) this.runUntil(this.now + 1);
+      if (this.steps >= allowed) return this;
+      this.advance(shared.seconds * SECOND);
+      shared.end = this.capture();
+    }
+    return this.runUntil(shared.seconds);
   }
 
   replayAt(second: number): DesignReplay {
@@ -132,6 +152,41 @@ export class Trial {
 
   calleesOf({ callees }: Part): readonly Part[] {
     return [...callees.keys()].map((node) => this.plan.parts[node]!);
+  }
+
+  private advance(limit: Micros): void {
+    const { simulator, monitor, breaches } = this;
+    while (simulator.advance(limit)) {
+      for (const note of simulator.lastNotes as readonly DesignNote[]) {
+        if (note.note === 'opened') this.cutOff.add(note.callee);
+        if (note.note === 'failed-over' || note.note === 'avoiding')
+          this.takeovers.push({ at: simulator.now, node: simulator.lastNode, note: note as Takeover['note'] });
+      }
+      if (!monitor) continue;
+      for (const violation of monitor.afterStep(simulator)) {
+        if (!breaches.has(violation.property))
+          breaches.set(violation.property, { ...violation, replay: this.replayAt(simulator.now / SECOND) });
+      }
+    }
+  }
+
+  private capture(): TrialState {
+    return {
+      simulator: this.simulator.capture()!,
+      monitor: this.monitor?.capture(),
+      breaches: [...this.breaches.values()],
+      takeovers: [...this.takeovers],
+      cutOff: [...this.cutOff],
+    };
+  }
+
+  private restore({ simulator, monitor, breaches, takeovers, cutOff }: TrialState): void {
+    this.simulator.restore(simulator);
+    this.monitor?.restore(monitor);
+    for (const breach of breaches)
+      this.breaches.set(breach.property, { ...breach, replay: { ...breach.replay, schedule: this.schedule } });
+    this.takeovers.push(...takeovers);
+    for (const node of cutOff) this.cutOff.add(node);
   }
 }
 

@@ -14,8 +14,8 @@ import { byImportance, listFailures, usedParts, type Failure } from './failures.
 import { findFirstLimit } from './first-limit.ts';
 import { measureBaseline, EXACT_LOAD, runIncident, type UsualMetrics, type Incident } from './incident.ts';
 import type { LoadLimit } from './limit.ts';
-import { ownLoad, PACE, tellScale } from './load.ts';
-import { checkUp, type Checkup } from './overview.ts';
+import { PACE, tellScale } from './load.ts';
+import { checkUpAtOwnLoad, type Checkup } from './overview.ts';
 import { traceSpread } from './spread.ts';
 import { requestGoalsOf, type Trial } from './trial.ts';
 import { findTwins } from './twins.ts';
@@ -54,7 +54,8 @@ export class BreaksStudy {
   private readonly plan: Plan;
   private readonly twins: readonly (readonly Part[])[];
   private readonly failures: readonly Failure[];
-  private shared: SharedRuns | undefined;
+  private unbroken: UnbrokenRuns | undefined;
+  private usual: UsualMetrics | undefined;
 
   /** @throws UserError that says why the design can't run */
   constructor(drawn: Design) {
@@ -77,9 +78,15 @@ export class BreaksStudy {
         notes: this.twins.map(tellTwins),
       };
     }
-    const { checkup, limit, usual } = (this.shared ??= runShared(design));
-    if (!('failure' in step))
+    if (step.kind === 'basis') {
+      const { checkup, limit } = (this.unbroken ??= runUnbroken(design));
+      return { kind: 'basis', basis: { load: bearableLoad(checkup, limit.load), breaches: checkup.breaches } };
+    }
+    const usual = (this.usual ??= measureBaseline(design, step.basis.load));
+    if (step.kind === 'limit') {
+      const { checkup, limit } = (this.unbroken ??= runUnbroken(design));
       return { kind: 'limit', row: limit.row, notes: notesOn(checkup, usual), isExact: usual.load <= PACE.exact };
+    }
     const failure = failures[step.failure]!;
     if (step.kind === 'check') {
       let cost = { steps: 0, work: 0 };
@@ -89,22 +96,20 @@ export class BreaksStudy {
     }
     const incident = runIncident(usual, failure);
     const work = [...new Set([incident.trial, ...incident.exactRuns])].map((trial) => trial.work);
-    const { row, effect } = tellIncident(checkup, incident);
+    const { row, effect } = tellIncident(step.basis, incident);
     const claim = dependsOnScale(incident, effect) ? findClaim(incident, effect) : undefined;
     return { kind: 'estimate', failure: step.failure, row, effect, work, claim: claim && withoutRuns(claim) };
   }
 }
 
-interface SharedRuns {
+interface UnbrokenRuns {
   readonly checkup: Checkup;
   readonly limit: LoadLimit;
-  readonly usual: UsualMetrics;
 }
 
-function runShared(design: Design): SharedRuns {
-  const checkup = checkUp(design, ownLoad(design));
-  const limit = findFirstLimit(checkup);
-  return { checkup, limit, usual: measureBaseline(design, bearableLoad(checkup, limit.load)) };
+function runUnbroken(design: Design): UnbrokenRuns {
+  const checkup = checkUpAtOwnLoad(design);
+  return { checkup, limit: findFirstLimit(checkup) };
 }
 
 function withoutRuns({ failure: _, usual: __, ...claim }: EstimateClaim) {
@@ -136,7 +141,7 @@ export function runFailure(checkup: Checkup, usual: UsualMetrics, failure: Failu
   return tellIncident(checkup, runIncident(usual, failure));
 }
 
-export function tellIncident(checkup: Checkup, whole: Incident): FailureOutcome {
+export function tellIncident(checkup: Pick<Checkup, 'breaches'>, whole: Incident): FailureOutcome {
   const { failure } = whole;
   // What goes wrong without any failure isn't blamed on this failure.
   const incident = { ...whole, breaches: whole.breaches.filter(({ property }) => !checkup.breaches.has(property)) };

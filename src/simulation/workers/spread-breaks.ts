@@ -22,16 +22,18 @@ export async function spreadBreaks(
   let next = assembly.next();
   while (!next.done) {
     for (const step of next.value) {
-      const key = [step.kind, 'failure' in step && step.failure, 'allowed' in step && step.allowed].join();
-      if (started.has(key) || running.size >= threads) continue;
+      const subject = [step.kind, 'failure' in step && step.failure].join();
+      const key = [subject, 'allowed' in step && step.allowed].join();
+      // A check that runs with a larger allowance usually stays within the smaller one, too.
+      if (started.has(key) || running.has(subject) || running.size >= threads) continue;
       started.add(key);
       running.set(
-        key,
-        take(step).then((result) => [key, result]),
+        subject,
+        take(step).then((result) => [subject, result]),
       );
     }
-    const [key, result] = await Promise.race(running.values());
-    running.delete(key);
+    const [subject, result] = await Promise.race(running.values());
+    running.delete(subject);
     if (!result) return undefined;
     if (result.kind === 'limit' || (result.kind === 'estimate' && result.row.harm !== 'none')) onFound?.(result.row);
     next = assembly.next(result);

@@ -104,7 +104,7 @@ export interface PoolWorker {
 
 const SECONDS_PER_TASK = 300;
 
-/** Each thread repeats the runs that a report's steps share, so more would only take memory. */
+/** Each thread repeats the baseline and the warm-ups that a report's steps share, so more would only take memory. */
 const MAX_THREADS_FOR_BREAKS = 6;
 
 /** Counts the reports of all pools, because a thread may serve one pool after another. */
