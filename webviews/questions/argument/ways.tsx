@@ -1,6 +1,5 @@
 /** The ways to explain an argument: to the coach, aloud or typed. Help comes below them. */
 import { Mic } from 'lucide-preact';
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { ArgumentView } from '#shared/contract/course/argument.ts';
 import type { QuestionsContract, QuestionView } from '#shared/contract/course/questions.ts';
 import { AskButton, coachTalks } from '../../kit/controls/ask.tsx';
@@ -10,6 +9,7 @@ import type { Panel } from '../../kit/panel/panel.tsx';
 import type { AnswerDraft } from '../drafts.ts';
 import type { Moves } from '../moves.ts';
 import { Timer } from '../spoken/form.tsx';
+import { useWay } from '../spoken/way.ts';
 import { WrittenField } from '../written-field.tsx';
 import { writtenAnswer } from '../written.tsx';
 import { askForHelp } from './step-list.tsx';
@@ -25,12 +25,7 @@ interface WaysProps {
 }
 
 export function Ways({ panel, argument: { steps, judge }, question, draft, moves }: WaysProps) {
-  const [way, setWay] = useState<'aloud' | 'typed'>();
-  const form = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => way && form.current?.querySelector<HTMLElement>('textarea, vscode-button')?.focus(), [way]);
-  const [hasDraft] = useState(draft.text.value !== '');
-  const isTyped = way === 'typed' || hasDraft;
-  const isBlank = draft.text.value.trim() === '';
+  const { way, setWay, form, isTyped, isBlank } = useWay(draft);
   const submit = (): void => (isBlank ? undefined : void moves.submit(writtenAnswer(question, draft)));
   const hasExaminer = panel.state.value.hasModel === true && coachTalks();
   const unasked = steps.findIndex(({ ask, claim }) => (ask ?? claim) === undefined);

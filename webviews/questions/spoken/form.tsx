@@ -1,6 +1,6 @@
 /** How an interview question is answered: aloud against a timer, or typed. */
 import { Mic } from 'lucide-preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import type { Answer, QuestionView } from '#shared/contract/course/questions.ts';
 import { AskButton } from '../../kit/controls/ask.tsx';
 import { Button } from '../../kit/controls/button.tsx';
@@ -9,6 +9,7 @@ import type { AnswerDraft } from '../drafts.ts';
 import { isExam } from '../moves.ts';
 import { WrittenField } from '../written-field.tsx';
 import { writtenAnswer } from '../written.tsx';
+import { useWay } from './way.ts';
 
 /** What a speaker is told, each until that many seconds have passed. */
 const CUES = [
@@ -28,12 +29,7 @@ interface FormProps {
 }
 
 export function SpokenForm({ panel, question, draft, onAnswer }: FormProps) {
-  const [way, setWay] = useState<'aloud' | 'typed'>();
-  const form = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => way && form.current?.querySelector<HTMLElement>('textarea, vscode-button')?.focus(), [way]);
-  const [hasDraft] = useState(draft.text.value !== '');
-  const isTyped = way === 'typed' || hasDraft;
-  const isBlank = draft.text.value.trim() === '';
+  const { way, setWay, form, isTyped, isBlank } = useWay(draft);
   const hidesSolution = isExam(panel.state.value);
   const submit = (): void => (isBlank ? undefined : onAnswer(writtenAnswer(question, draft)));
   return (
