@@ -1,12 +1,12 @@
 /**
  * Runs benchmarks in test/bench, and prints each line when it's measured: our result, its floor, and their ratio. It
- * measures what this machine can run, and names the rest. The `entry` benchmarks have no floors, and print the tables of
- * docs/reference/performance.md.
+ * measures what this machine can run, and names the rest. The `entry` benchmarks have no floors, and print tables.
  *
  *   node scripts/bench.ts            a short set
  *   node scripts/bench.ts NAME …     the files whose names begin with these
  *   node scripts/bench.ts --all
  *   node scripts/bench.ts views --only raft,cap    these simulators
+ *   node scripts/bench.ts --page [PART …]    writes the tables of docs/reference/performance.md, on an idle machine
  */
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -33,7 +33,7 @@ const SHORT_SET = ['aging', 'design', 'flows', 'raft', 'seek'];
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
-  options: { all: { type: 'boolean' }, only: { type: 'string' } },
+  options: { all: { type: 'boolean' }, page: { type: 'boolean' }, only: { type: 'string' } },
 });
 const all = testFiles('test/bench/*.bench.ts').map((file) => path.basename(file, '.bench.ts'));
 
@@ -59,23 +59,54 @@ function printRow({ name, unit, ours, floor, ratio, spread }: Row): void {
   printLine(number(ours) + suffix, spread.map(number).join(' – '), number(floor) + suffix, ratio.toFixed(3), name);
 }
 
-/** Runs a file of benchmarks. One that fails doesn't keep the others from running. */
-async function measure(file: string): Promise<void> {
+/**
+ * Runs a file of benchmarks. One that fails doesn't keep the others from running.
+ * @returns its results; undefined unless it has measured everything
+ */
+async function measure(name: string): Promise<(Row | string)[] | undefined> {
+  const file = `test/bench/${name}.bench.ts`;
+  const results: (Row | string)[] = [];
+  let isWhole = values.only === undefined;
+  const leaveOut: LeaveOut = (what, why) => {
+    console.log(`Not measured: ${what}. ${why}`);
+    isWhole = false;
+  };
   try {
     const benchmark = (await import(pathToFileURL(inProject(file)).href)) as Benchmark;
-    const leaveOut: LeaveOut = (what, why) => console.log(`Not measured: ${what}. ${why}`);
-    const rows = await benchmark.default(leaveOut, values.only?.split(','));
-    for await (const row of rows) {
-      if (typeof row === 'string') console.log(row);
-      else printRow(row);
+    for await (const result of await benchmark.default(leaveOut, values.only?.split(','))) {
+      if (typeof result === 'string') console.log(result);
+      else printRow(result);
+      results.push(result);
     }
+    return isWhole ? results : undefined;
   } catch (error) {
     console.error(`Failed: ${file}.`, error);
     process.exitCode = 1;
+    return undefined;
   }
 }
 
-const names = chooseBenchmarks();
-for (const name of names) await measure(`test/bench/${name}.bench.ts`);
-if (names === SHORT_SET)
-  console.log(`\nMore by name, or with --all: ${all.filter((name) => !names.includes(name)).join(', ')}.`);
+/** Writes each part as soon as it's measured. The page's opening speaks of one run, so it waits for all parts. */
+async function measurePage(): Promise<void> {
+  const { PARTS, writeOpening, writeTables } = await import('../test/bench/lib/page.ts');
+  const parts = Object.entries(PARTS).filter(([part]) => positionals.length === 0 || positionals.includes(part));
+  const missing = new Set(Object.keys(PARTS));
+  for (const [part, names] of parts) {
+    const results = await Array.fromAsync(names, measure);
+    if (!results.every((each) => each !== undefined)) continue;
+    writeTables(results.flat());
+    missing.delete(part);
+  }
+  if (missing.size === 0) return writeOpening(process.uptime());
+  console.log(`\nThe page keeps its opening, and the old tables of these parts: ${[...missing].join(', ')}.`);
+  if (parts.length === 0 || parts.some(([part]) => missing.has(part))) process.exitCode = 1;
+}
+
+if (values.page) {
+  await measurePage();
+} else {
+  const names = chooseBenchmarks();
+  for (const name of names) await measure(name);
+  if (names === SHORT_SET)
+    console.log(`\nMore by name, or with --all: ${all.filter((name) => !names.includes(name)).join(', ')}.`);
+}

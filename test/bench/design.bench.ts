@@ -30,7 +30,8 @@ const measure = (rate: number, scale: number) =>
 export default async function* bench(): AsyncIterable<Row> {
   const floor = Number(await runFloor('floor-design.js'));
   const exact = measure(20_000, 1);
-  yield rateRow('Design of ten components, requests, beside a bare event loop', exact, floor);
-  yield rateRow('The same, beside real time', exact, 20_000);
-  yield rateRow('The same at 1,000,000 a second, one for 100, beside real time', measure(1_000_000, 100), 1_000_000);
+  const floorIs = 'an event loop without queues, timeouts or faults';
+  yield { ...rateRow('requests through a design of ten components', exact, floor), floorIs };
+  yield rateRow('the same, beside real time', exact, 20_000);
+  yield rateRow('the same at 1,000,000 a second, one for 100, beside real time', measure(1_000_000, 100), 1_000_000);
 }

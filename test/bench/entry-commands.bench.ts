@@ -15,6 +15,8 @@ const TOPICS = 'exercises/core/topics';
 const COPIES = {
   'small-class/student': `${TOPICS}/crdts/exercises/add-wins-set/solution`,
   election: `${TOPICS}/raft/exercises/raft-election/solution`,
+  'java-class/student': `${TOPICS}/circuit-breaker/exercises/circuit-breaker/languages/java/solution`,
+  'go-class/student': `${TOPICS}/idempotency/exercises/idempotent-payments/languages/go/solution`,
   'solution.mmd': `${TOPICS}/design-scenarios/designs/news-feed/diagram.mmd`,
   maelstrom: 'test/fixtures/maelstrom',
   ...Object.fromEntries(
@@ -39,6 +41,10 @@ const COMMANDS = {
   '`page`': both('mmd', (file) => `page ${file}`),
   '`check-history`': both('jsonl', (file) => `check-history ${file}`),
   '`grade`': { '1 student': 'grade add-wins-set small-class', '5 students': 'grade add-wins-set large-class' },
+  '`grade --bonus`': {
+    'the circuit breaker in Java': 'grade circuit-breaker java-class --bonus',
+    'the payments in Go': 'grade idempotent-payments go-class --bonus',
+  },
   '`repeat`': {
     'a set': 'repeat add-wins-set small-class/student whatever-happens',
     Raft: 'repeat raft-election election one-leader-per-term',

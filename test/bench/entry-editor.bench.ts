@@ -11,14 +11,22 @@ import { root } from '#scripts/lib/project.ts';
 import { closeEditors, openFile, waitForPanel } from '../host/ui/learner.ts';
 import { both, INPUTS } from './lib/inputs.ts';
 import { appearance, marksOf, UNDISTURBED_MS } from './lib/marks.ts';
+import { headingOf, lineOf } from './lib/tables.ts';
 import { exportVeteran } from './lib/veteran.ts';
-import { tableOf } from './lib/waits.ts';
+import { chosen, tableOf } from './lib/waits.ts';
 import { openTimedWindow, timeCommand } from './lib/window.ts';
 
 const topic = (topicId, more = {}) => ({ packId: 'core', topicId, ...more });
 
 /** Without `text`, the wait ends with a panel's first frame. */
 const open = (command, ...args) => ({ command, args });
+
+const argument = (name) => ({
+  ...open('practice', { questions: [`core/${name}`] }),
+  text: /The argument has \d steps/,
+});
+
+const ARGUMENTS = { '3 steps': argument('raft/why-one-leader'), '6 steps': argument('saga/why-saga-ends') };
 
 const runDesign = (file) => ({
   ...open('runDesign'),
@@ -39,6 +47,10 @@ const ACTIONS = {
   },
   Practice: { 'the course': open('practice') },
   'Interview Questions': { 'the list': open('interviewQuestions') },
+  'an argument': ARGUMENTS,
+  'Show the whole argument': Object.fromEntries(
+    Object.entries(ARGUMENTS).map(([size, action]) => [size, { ...action, next: showArgument }]),
+  ),
   'Mock Interview': {
     'the list': open('mockInterview'),
     'a question': open('mockInterview', topic('design-scenarios', { questionId: 'news-feed' })),
@@ -54,22 +66,28 @@ const ACTIONS = {
   'Run This Design': both('mmd', runDesign),
   'its verdict after an edit': both('mmd', (file) => ({ ...runDesign(file), next: changeLoad })),
   'What breaks first?': both('mmd', (file) => ({ ...runDesign(file), next: findBreaks })),
+  "a race's picture, from its file": both('flow.mmd', (file) => ({
+    ...open('runDesign'),
+    file,
+    tab: /^Flow/,
+    text: /\bPlay\b[^]*What was assumed/,
+  })),
   'Run Scenario': both('dsim', (file) => ({ ...open('runScenario'), file, text: /passes\swith/, isInWindow: true })),
 };
 
 const ROUNDS = 50;
 
 /** The pages that read the learner's past rounds and stories. They come last, because those have to be imported. */
-const AFTER_ROUNDS = Object.entries({
+const AFTER_ROUNDS = {
   Home: open('openHome'),
   'Mock Interview, the list': open('mockInterview'),
   'a debrief, from that list': { ...open('mockInterview'), next: openDebrief },
   'Mock Interview, a question': open('mockInterview', topic('design-scenarios', { questionId: 'chat' })),
   'Behavioral Round': open('behavioralRound'),
-  'Story Bank': open('openStoryBank'),
+  [`Story Bank, with ${ROUNDS} stories`]: open('openStoryBank'),
   Practice: open('practice'),
   'Before the Interview': { ...open('beforeTheInterview'), text: /Your gaps/ },
-}).map(([name, action]) => [name, { [`${ROUNDS} rounds`]: action }]);
+};
 
 export default async function* bench(leaveOut, only) {
   const problem = chromiumProblem();
@@ -82,7 +100,9 @@ export default async function* bench(leaveOut, only) {
     );
     yield* tableOf('action', ACTIONS, (action) => measure(workbench, action), only);
     await importRounds(workbench);
-    yield* tableOf('action', Object.fromEntries(AFTER_ROUNDS), (action) => measure(workbench, action), only);
+    yield headingOf('action', 'seconds');
+    for (const [name, action] of chosen(AFTER_ROUNDS, only))
+      yield lineOf(name, (await measure(workbench, action)).elapsed.toFixed(1));
   } finally {
     await workbench.close();
   }
@@ -99,7 +119,7 @@ async function importRounds(workbench): Promise<void> {
   await workbench.reload();
 }
 
-async function measure(workbench, { command, args, file, text, type, next, isInWindow }) {
+async function measure(workbench, { command, args, file, text, type, tab, next, isInWindow }) {
   const { page } = workbench;
   await closeEditors(workbench);
   if (file) {
@@ -109,7 +129,10 @@ async function measure(workbench, { command, args, file, text, type, next, isInW
   const order = { command: `distributedSystemsMastery.${command}`, args, name: `${command} ${file ?? args.length}` };
   const { begin, end } = await timeCommand(workbench, order, async () => {
     if (type) await page.locator('.quick-input-widget input[placeholder*="earch"]').fill(type);
-    return text ? appearance(type || isInWindow ? page : await workbench.webview(/./), text) : firstFrame(workbench);
+    if (!text) return firstFrame(workbench);
+    const where = type || isInWindow ? page : await workbench.webview(/./);
+    const [time] = await Promise.all([appearance(where, text), tab && where.getByRole('tab', { name: tab }).click()]);
+    return time;
   });
   if (!next) return { elapsed: (end - begin) / 1000 };
   const frame = await workbench.webview(/./);
@@ -131,6 +154,11 @@ async function changeLoad(frame: Frame, { workspace }, file: string): Promise<nu
 async function findBreaks(frame: Frame): Promise<number> {
   await frame.getByRole('button', { name: 'What breaks first?' }).click();
   return appearance(frame, /The results are below/);
+}
+
+async function showArgument(frame: Frame): Promise<number> {
+  await frame.getByRole('button', { name: 'Show the whole argument' }).click();
+  return appearance(frame, /You made 0 of \d steps alone/);
 }
 
 async function openDebrief(list: Frame, workbench): Promise<number> {

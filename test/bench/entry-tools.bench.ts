@@ -6,9 +6,11 @@ import assert from 'node:assert/strict';
 import { Client } from '@modelcontextprotocol/client';
 import { StdioClientTransport } from '@modelcontextprotocol/client/stdio';
 import { CAREFUL, HOLD, UNGUARDED } from '../hosts/assistant-tools/whole-mock.ts';
-import { both, INPUTS } from './lib/inputs.ts';
+import { both, INPUTS, leaderCrashes } from './lib/inputs.ts';
 import { build } from './lib/rows.ts';
 import { DSIM, tableOf, waitFor } from './lib/waits.ts';
+
+const whatIf = (crashes) => ({ scene: 'raft/one-write', steps: leaderCrashes(crashes).join('\n') });
 
 const VERDICT = { hire: true, defended: true, summary: 'You found the race.', topics: ['isolation'] };
 
@@ -25,6 +27,7 @@ const TOOLS = {
   mark_answer: { 'a number': { question: 'quorums/smallest-read-quorum', answer: '4' } },
   describe_simulation: { 'the list': {}, Raft: { simulation: 'raft' } },
   run_scene: { 'by its id': { scene: 'raft/figure-8' }, 'by keywords': { scene: 'retry storm' } },
+  'run_scene with steps': { '1 crash': whatIf(1), '10 crashes': whatIf(10) },
   run_scenario: { '3 servers': { scenario: INPUTS['small.dsim'] }, '7 servers': { scenario: INPUTS['large.dsim'] } },
   find_failing_run: {
     '10 seeds': { scenario: INPUTS['small.dsim'], seeds: 10 },
@@ -49,13 +52,16 @@ export default async function* bench(_, only) {
   const start = async () => ({ elapsed: (await waitFor(() => client.connect(transport))).elapsed });
   const call = (name, input) => () =>
     waitFor(async () => {
-      const { isError, content } = await client.callTool({ name: `dsim_${name}`, arguments: { mock, text, ...input } });
+      const { isError, content } = await client.callTool({
+        name: `dsim_${name.split(' ')[0]}`,
+        arguments: { mock, text, ...input },
+      });
       assert.ok(!isError, `${name}: ${content[0].text}`);
       text ??= /"text":"(.+?)"/u.exec(content[0].text)?.[1];
       mock ??= /id is "(.+?)"/u.exec(content[0].text)?.[1];
     }, transport.pid);
   const calls = Object.entries(TOOLS).map(([name, inputs]) => [
-    `\`${name}\``,
+    name.replace(/\w+/, '`$&`'),
     Object.fromEntries(Object.entries(inputs).map(([size, input]) => [size, call(name, input)])),
   ]);
   try {

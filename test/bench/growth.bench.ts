@@ -1,6 +1,6 @@
 /**
- * How processor time and memory grow at ten times the usual size. The floor is the usual size, so a ratio of 0.1 means
- * linear growth. Each measurement has a process of its own, because peak memory can only be measured for a whole one.
+ * How processor time and memory grow at ten times the usual size. Each measurement has a process of its own, because
+ * peak memory can only be measured for a whole one.
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
@@ -16,18 +16,19 @@ import { SECOND } from '#engine/sim/time.ts';
 import { shop, simulatorOf } from '../design/run/designs.ts';
 import { realStore, runOf } from '../engine/check/linearizability/runs.ts';
 import { denseDrawing } from './lib/drawings.ts';
-import { costRow, median, type Row } from './lib/rows.ts';
+import { costRow, median } from './lib/rows.ts';
+import { figureOf, headingOf, lineOf, rangeOf } from './lib/tables.ts';
 
 const REPETITIONS = 3;
 
 /** Each prepares its input at one or ten times the usual size, and returns the work to measure. */
 const WORKLOADS: Record<string, (factor: number) => () => unknown> = {
-  'A recorded Raft run of 100 minutes, against 10': (factor) => recordRaft(5, factor * 600),
-  'A recorded minute of Raft with 50 servers, against 5': (factor) => recordRaft(factor * 5, 60),
-  'Linearizability of 200,000 operations, against 20,000': (factor) => checkHistory(factor * 20_000, 5),
-  'Linearizability with 50 clients, against 5': (factor) => checkHistory(20_000, factor * 5),
-  'Five seconds of a design at 20,000 req/s, against 2,000': (factor) => runShop(factor * 2_000),
-  'The verdict on a dense design of 100 boxes, against 10': (factor) => judgeDrawing(factor * 10),
+  'a recorded Raft run, from 10 simulated minutes': (factor) => recordRaft(5, factor * 600),
+  "Raft's servers, from 5, for one minute": (factor) => recordRaft(factor * 5, 60),
+  "a history's operations, from 20,000": (factor) => checkHistory(factor * 20_000, 5),
+  "a history's clients, from 5": (factor) => checkHistory(20_000, factor * 5),
+  "a design's load, from 2,000 req/s, for five seconds": (factor) => runShop(factor * 2_000),
+  "a dense design's boxes, from 10, until its verdict": (factor) => judgeDrawing(factor * 10),
 };
 
 function recordRaft(servers: number, seconds: number) {
@@ -70,11 +71,12 @@ async function measure(name: string, factor: number): Promise<number[][]> {
   return [0, 1].map((column) => results.map((result) => result[column]));
 }
 
-export default async function* bench(): AsyncIterable<Row> {
+export default async function* bench(): AsyncIterable<string> {
+  yield headingOf('what grows', 'time at the usual size', 'at ten times', 'memory at the usual size', 'at ten times');
   for (const name of Object.keys(WORKLOADS)) {
     const [usual, large] = [await measure(name, 1), await measure(name, 10)];
-    yield costRow(name, large[0], median(usual[0]));
-    yield costRow('  peak memory of the process', large[1], median(usual[1]), 'MB');
+    const costs = ['ms', 'MB'].map((unit, column) => costRow(name, large[column], median(usual[column]), unit));
+    yield lineOf(name, ...costs.flatMap((cost) => [figureOf(cost.floor, cost.unit), rangeOf(cost)]));
   }
 }
 

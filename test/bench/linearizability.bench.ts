@@ -75,7 +75,7 @@ function likeC50(corrupt: number, seed: number): FloorHistory {
 
 const KINDS = [
   ['20,000 operations of 50 clients', (corrupt: number, seed: number) => floor.generate({ ...SIZE, corrupt, seed })],
-  ['shaped like c50', likeC50],
+  ['2,000 operations that are mostly reads and appends', likeC50],
 ] as const;
 
 export default function* bench(): Iterable<Row> {
@@ -102,7 +102,14 @@ function rowsOf(kind: string, generate: (corrupt: number, seed: number) => Floor
         ours.push(1 / seconds[1]);
       }
     }
-    const name = `Linearizability, ${kind}, ${corrupt ? 'wrong' : 'right'}`;
-    return { ...rateRow(name, ours, median(floors)), ratio: median(ours.map((rate, i) => rate / floors[i]!)) };
+    const name = corrupt
+      ? 'the same, for an incorrect history'
+      : `linearizability checks of a correct history with ${kind}`;
+    const ratio = median(ours.map((rate, i) => rate / floors[i]!));
+    return {
+      ...rateRow(name, ours, median(floors)),
+      ratio,
+      floorIs: "Wing and Gong's algorithm, which gives only a verdict",
+    };
   });
 }

@@ -59,12 +59,12 @@ function faults(seed: number): Schedule {
 }
 
 const ways: Readonly<Record<string, (seed: number) => number>> = {
-  'Raft x5 under faults, no trace': (seed) => {
+  'events of five Raft servers under faults': (seed) => {
     const simulator = new Simulator({ system, seed, schedule: faults(seed) });
     while (simulator.nextTime <= DURATION) simulator.advance();
     return simulator.step;
   },
-  'Raft x5 under faults, time-travel trace': (seed) => {
+  'the same, recorded for stepping back': (seed) => {
     const run = new Run({ system, seed, schedule: faults(seed) });
     run.advanceUntil(DURATION);
     return run.steps;
@@ -109,13 +109,19 @@ async function measureFloor(): Promise<{ readonly heap: number; readonly runs: n
   return { heap: Number(heap), runs: Number(runs) };
 }
 
-function row(name: string, floor: number, measure: () => number): Row {
+function row(name: string, floor: number, floorIs: string, measure: () => number): Row {
   measure();
-  return rateRow(name, Array.from({ length: REPETITIONS }, measure), floor);
+  return { ...rateRow(name, Array.from({ length: REPETITIONS }, measure), floor), floorIs };
 }
 
 export default async function* bench(): AsyncIterable<Row> {
   const { heap, runs } = await measureFloor();
-  for (const [name, way] of Object.entries(ways)) yield row(name, heap, () => eventsPerSecond(way));
-  yield row('Raft x5, 30 s under faults, all invariants and linearizability, runs', runs, runsPerSecond);
+  for (const [name, way] of Object.entries(ways))
+    yield row(name, heap, 'an event heap without any protocol', () => eventsPerSecond(way));
+  yield row(
+    'Raft runs of 30 simulated seconds, with all invariants and linearizability checked',
+    runs,
+    'a minimal Raft that checks three invariants',
+    runsPerSecond,
+  );
 }

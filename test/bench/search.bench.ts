@@ -15,7 +15,7 @@ const RESOURCE_MANAGERS = 7;
 const WORLDS = 296_448;
 /** How often the floor runs, and how often our search runs after each of those runs. */
 const ROUNDS = 3;
-const REPETITIONS = 7;
+const REPETITIONS = 3;
 
 const consistent: Invariant<CommitMessage> = {
   id: 'consistent',
@@ -57,5 +57,6 @@ export default async function bench(): Promise<Row[]> {
     floors.push(await floorPerSecond());
     ours.push(...Array.from({ length: REPETITIONS }, worldsPerSecond));
   }
-  return [rateRow('Two-phase commit, 7 resource managers, breadth-first, one core', ours, median(floors))];
+  const name = 'states in an exhaustive search of two-phase commit with seven participants';
+  return [{ ...rateRow(name, ours, median(floors)), floorIs: 'a search that hashes states by their structure' }];
 }

@@ -1,4 +1,5 @@
 /** A small and a large input of each kind, for the benchmarks of the entry points. No other test uses them. */
+import { drawingFor } from '#design/flow/standalone.ts';
 import { range } from './drawings.ts';
 
 const SMALL_DESIGN = `flowchart LR
@@ -53,6 +54,9 @@ finally: calls(charge) <= 2 else "The coupon is used three times."
 faults: race, crash with retry, timeout
 `;
 
+/** Without its idempotency key, a retry charges again. */
+const LARGE_RACE = LARGE_FLOW.replace(', idempotency key :request_id', '');
+
 const scenario = (title: string, nodes: number, seeds: number): string => `scenario "${title}"
 system multi-paxos { nodes ${nodes} }
 seeds 1..${seeds}
@@ -74,12 +78,23 @@ const history = (operations: number): string =>
     .map((operation) => JSON.stringify(operation))
     .join('\n');
 
+/** The steps of a what-if in which Raft's leader crashes and comes back, again and again. */
+export const leaderCrashes = (count: number): string[] =>
+  range(count).flatMap((each) => [
+    `wait until some server is leader and is up within 30s as L${each}`,
+    `crash L${each}`,
+    'wait 1s',
+    `restart L${each}`,
+  ]);
+
 /** The inputs, by their file names. */
 export const INPUTS = {
   'small.mmd': SMALL_DESIGN,
   'large.mmd': LARGE_DESIGN,
   'small.sql': SMALL_FLOW,
   'large.sql': LARGE_FLOW,
+  'small.flow.mmd': drawingFor(SMALL_FLOW).text,
+  'large.flow.mmd': drawingFor(LARGE_RACE).text,
   'small.dsim': scenario('Three servers', 3, 10),
   'large.dsim': scenario('Seven servers', 7, 300),
   'small.jsonl': history(100),
@@ -89,6 +104,7 @@ export const INPUTS = {
 const SIZES = {
   mmd: ['5 boxes', '24 boxes'],
   sql: ['2 requests', '3, with faults'],
+  'flow.mmd': ['2 requests', '3, with faults'],
   dsim: ['10 seeds', '300 seeds'],
   jsonl: ['100 operations', '50,000 operations'],
 };

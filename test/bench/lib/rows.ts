@@ -9,6 +9,8 @@ export interface Row {
   readonly unit?: string;
   readonly ours: number;
   readonly floor: number;
+  /** What the floor is. The page on performance lists the rows that say so. */
+  readonly floorIs?: string;
   readonly ratio: number;
   /** Lowest and highest of our measurements. */
   readonly spread: readonly [number, number];

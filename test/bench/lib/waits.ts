@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { inProject } from '#scripts/lib/project.ts';
 import { stopwatch } from './rows.ts';
+import { headingOf, lineOf } from './tables.ts';
 
 export const DSIM = inProject('dist/cli/dsim.js');
 
@@ -31,25 +32,26 @@ export async function waitFor(work: () => unknown, pid = process.pid): Promise<W
   return { elapsed: seconds(), processor: processorSecondsOf(pid) - before };
 }
 
-/**
- * Measures entry points, and yields the lines of a Markdown table.
- * @param only parts of the names of those to measure
- */
+/** @param only parts of the names of the entries to measure */
+export function chosen<Entry>(entries: Readonly<Record<string, Entry>>, only: readonly string[] = ['']) {
+  return Object.entries(entries).filter(([name]) => only.some((part) => name.includes(part)));
+}
+
+/** Measures the chosen entry points, and yields the lines of a Markdown table. */
 export async function* tableOf<Input>(
   heading: string,
   entries: Readonly<Record<string, Inputs<Input>>>,
   measure: (input: Input) => Promise<Wait>,
-  only: readonly string[] = [''],
+  only?: readonly string[],
 ): AsyncIterable<string> {
-  yield `\n| ${heading} | small input | seconds | large input | seconds |\n| --- | --- | --- | --- | --- |`;
-  for (const [name, inputs] of Object.entries(entries)) {
-    if (!only.some((part) => name.includes(part))) continue;
+  yield headingOf(heading, 'small input', 'seconds', 'large input', 'seconds');
+  for (const [name, inputs] of chosen(entries, only)) {
     const cells = [name, '', '', '', ''];
     for (const [index, [size, input]] of Object.entries(inputs).entries()) {
       const { elapsed, processor = NaN } = await measure(input);
       const seconds = elapsed.toFixed(1) + (Number.isNaN(processor) ? '' : ` (${processor.toFixed(1)})`);
-      cells.splice(1 + 2 * index, 2, size, seconds);
+      cells.splice(1 + 2 * index, 2, size, elapsed < 0.05 ? 'under 0.1' : seconds);
     }
-    yield `| ${cells.join(' | ')} |`.replaceAll('  ', ' ');
+    yield lineOf(...cells);
   }
 }
