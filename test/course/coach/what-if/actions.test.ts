@@ -123,6 +123,20 @@ describe("the coach's request for a description", () => {
     assert.deepEqual(await noteAfter(undefined), [[], 'no "simulation"']);
   });
 
+  it("doesn't count attempts at a run", async () => {
+    const coach = ask();
+    await coach.attempt();
+    await coach.reply({ do: 'describe', simulation: 'raft' });
+    assert.deepEqual(coach.last().described, ['raft']);
+  });
+
+  it('marks a later answer as not run, whereas a plain answer needs no mark', async () => {
+    const [plain, described] = [ask(), ask()];
+    await described.reply({ do: 'describe', simulation: 'raft' });
+    for (const coach of [plain, described]) await coach.reply('In words.');
+    assert.deepEqual([plain.last().text, described.last().text], ['In words.', NOT_RUN]);
+  });
+
   it('can be made twice for each message', async () => {
     const coach = ask();
     for (const words of ['One.', 'Two.', 'Three.']) await coach.reply(words, { do: 'describe', simulation: 'raft' });

@@ -402,6 +402,7 @@ describe('the rules of a follow-up', () => {
     for (const other of [followUp('redo', 1), followUp('ask', undefined, ['Why?'])])
       assert.equal(outcomeOf(other, `Yes. ${judging('meets')}`), undefined);
     assert.equal(replyIn(answered, judging('perhaps')), undefined);
+    assert.equal(outcomeOf(answered, 'Yes. {"do": "mark", "outcome": "meets"}'), undefined);
   });
 
   it('add corrections to the earlier ones, and speak them if the reply has no words', () => {
