@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  */
 record DsimStep(String kind, Object target, String part, String label) {
   /** No verdict rests on these names. They only decide which steps of two threads an account connects. */
-  private static final Pattern READS = Pattern.compile("(get(?!And)|is|contains|peek|element|first|last|has|sum$|size|stream|iterator|keySet|values|entrySet|forEach|available|join|\\w+Value$).*");
+  private static final Pattern READS = Pattern.compile("(get(?!And)|is|contains|peek|element|first|last|has|next$|sum$|sync$|size|stream|iterator|keySet|values|entrySet|forEach|available|join|\\w+Value$).*");
 
   /** The names of the methods that the solution declares for a class. Their own steps have hooks. */
   private static final ClassValue<Set<String>> ownMethods =
