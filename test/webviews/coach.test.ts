@@ -3,13 +3,14 @@ import assert from 'node:assert/strict';
 import { coachContract } from '#shared/contract/course/coach.ts';
 import { exerciseContract } from '#shared/contract/course/exercise.ts';
 import { lessonContract } from '#shared/contract/course/lesson.ts';
+import { simulationContract } from '#shared/contract/simulation/simulation.ts';
 import { until } from '#harness/until.ts';
 import { RACY, SAID, SEAT, translationOf } from '../course/interview/talk/what-ifs.ts';
-import { closeEditors, openEditor } from '../hosts/vscode/coach/asking.ts';
+import { closeEditors, LEADER_CRASHES, openEditor } from '../hosts/vscode/coach/asking.ts';
 import { ARGUMENT, EXAMINED, marked } from '../hosts/vscode/coach/examined.ts';
 import { fakeModel } from '../hosts/vscode/fake.ts';
 import { CLOCKS, COUNTER, COURSE, tickerExercise, withCounter } from '../transcripts/kit/course.ts';
-import { useByKeyboard } from './keyboard.ts';
+import { isFocused, useByKeyboard } from './keyboard.ts';
 import { eventually, panelOpener } from './panels.ts';
 
 describe('the coach', () => {
@@ -40,13 +41,36 @@ describe('the coach', () => {
     await box.fill('Why not check first?');
     await box.press('Enter');
     await useByKeyboard(button('Yes, run it'));
+    await page.locator('textarea:focus').waitFor();
     await sees('Your design: One seat');
     const reply = page.locator('.said-interviewer').last();
     assert.deepEqual(await reply.locator('button, a').allInnerTexts(), ['Clocks']);
     assert.deepEqual([await page.locator('blockquote').allInnerTexts(), await box.inputValue()], [['A lease'], '']);
     await useByKeyboard(button('Watch it: One seat'));
-    await page.locator('.solution-figure').waitFor();
+    await page.locator('.timeline').waitFor();
     await audit();
+    await useByKeyboard(button('Close the run'));
+    assert.ok(await isFocused(button('Watch it: One seat')));
+  });
+
+  it('offers its what-if by keyboard, whose player goes to the end by keyboard too', async () => {
+    const { editor, contentOf, page, button, audit, replies } = await show(true);
+    replies.push(LEADER_CRASHES, 'Another server wins.\n{"do": "show"}');
+    await useByKeyboard(page.getByRole('textbox'), 'x');
+    await page.keyboard.press('Enter');
+    await useByKeyboard(page.getByText('What I ran'));
+    await page.locator('pre', { hasText: 'crash n1' }).waitFor();
+    await audit();
+    await useByKeyboard(button('Watch it: A crash'));
+    await until(() => editor.parts.panels.simulation.opened.length === 1, 'the player opens');
+
+    const model = contentOf('simulation');
+    const kept = { look: { tools: false } };
+    const player = await open({ panel: 'simulation', contract: simulationContract, model, kept, reducedMotion: true });
+    await player.audit();
+    await useByKeyboard(player.page.locator('.story-forward'));
+    await player.sees(/^n\d leads\.$/u);
+    await player.audit();
   });
 
   it("examines an argument, and offers a step's scene by keyboard", async () => {

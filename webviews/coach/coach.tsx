@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import { FileWarning, History, Timer, Trash2 } from 'lucide-preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { Log } from '../conversation/log.tsx';
+import { recoverFocus } from '../kit/accessibility/first-focus.ts';
 import { Button } from '../kit/controls/button.tsx';
 import { CompactConnectCard } from '../kit/models/connect.tsx';
 import { EmptyState } from '../kit/page/empty-state.tsx';
@@ -24,6 +25,9 @@ export function Coach({ panel }: CoachProps) {
   useLayoutEffect(() => void (isListing.value = false), [askCount]);
   // An error belongs to the thread in which it happened.
   useLayoutEffect(() => () => void (panel.failure.value = null), [key]);
+  // Most buttons in a thread disappear once they are pressed. This reads the focus before the render removes them.
+  const focused = document.activeElement;
+  useLayoutEffect(() => (focused?.isConnected === false ? recoverFocus() : undefined));
   if (exam !== null)
     return (
       <Page class="coach">

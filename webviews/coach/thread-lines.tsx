@@ -40,10 +40,15 @@ export function ThreadLines({ panel }: CoachProps) {
     return origin === before ? undefined : origin;
   });
   const lastDesign = attachments.findLastIndex(({ design }) => design !== undefined);
+  const close = (button: HTMLElement): void => {
+    // The run's line stands above its picture, and has the button that opened it.
+    button.parentElement?.previousElementSibling?.querySelector('button')?.focus();
+    watched.value = null;
+  };
   const picture = (run: number) =>
     watched.value === run && (
       <div class="coach-picture" ref={keepInView}>
-        <button type="button" class="link" onClick={() => (watched.value = null)}>
+        <button type="button" class="link" onClick={({ currentTarget }) => close(currentTarget)}>
           Close the run
         </button>
         <LazyPicture name={run} isAskedFor make={(options) => panel.request('replay', { key, run }, options)} />

@@ -1,5 +1,6 @@
 /** What to do now, above the whole task. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { recoverFocus } from '../kit/accessibility/first-focus.ts';
 import { AskButton, AskChip } from '../kit/controls/ask.tsx';
 import { Meter } from '../kit/page/meter.tsx';
 import { Page } from '../kit/page/page.tsx';
@@ -23,6 +24,7 @@ export function Exercise({ panel }: PageProps) {
   const [isReading, setIsReading] = useState(false);
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
+    recoverFocus();
     setIsReading(false);
   }, [turn, step?.number]);
   const { askedHint } = panel.state.value;

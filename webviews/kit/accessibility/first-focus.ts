@@ -9,6 +9,11 @@ export function focusOnArrival(): void {
   else window.addEventListener('focus', focusFirst, { once: true });
 }
 
+/** Starts over at that place if the element that had the focus is gone. */
+export function recoverFocus(): void {
+  if (document.hasFocus()) focusFirst();
+}
+
 function focusFirst(): void {
   const first = document.querySelector<HTMLElement>('[data-first-focus]') ?? document.querySelector('h1');
   if (first === null || document.activeElement !== document.body) return;
