@@ -1,8 +1,7 @@
 /** An exercise in another language, from the start through the failing run to green. */
 import assert from 'node:assert/strict';
-import { existsSync } from 'node:fs';
 import * as vscode from 'vscode';
-import { EXTENSION_ID, extensionParts, gradeFolder, read, type, workspaceFolder } from './support.ts';
+import { EXTENSION_ID, extensionParts, gradeFolder, read, recordRun, type, workspaceFolder } from './support.ts';
 
 const CLOCKS = { packId: 'core', topicId: 'time-and-order', itemId: 'lamport-clocks' };
 const CASE = 'clock-condition';
@@ -19,7 +18,16 @@ describe('an exercise in Python', function () {
   /** Removes the exercise's folder, as learners do to start over in another language. */
   const remove = (): Promise<void> =>
     Promise.resolve(vscode.workspace.fs.delete(folder(), { recursive: true })).catch(() => undefined);
+  let parts: Awaited<ReturnType<typeof extensionParts>>;
+  let solution: string;
   before(async () => {
+    parts = await extensionParts();
+    solution = await read(
+      vscode.Uri.joinPath(
+        vscode.extensions.getExtension(EXTENSION_ID)!.extensionUri,
+        'exercises/core/topics/time-and-order/exercises/lamport-clocks/languages/python/solution/solution.py',
+      ),
+    );
     await remove();
     await configure('python', 10);
   });
@@ -27,20 +35,14 @@ describe('an exercise in Python', function () {
     await remove();
     await configure();
   });
+  const code = (): vscode.Uri => vscode.Uri.joinPath(folder(), 'solution.py');
+  const itemOf = (id: string): vscode.TestItem => parts.testing.items.itemOf(folder())!.children.get(id)!;
 
-  it('starts, fails, shows the failing run, and passes once it is corrected', async () => {
-    const parts = await extensionParts();
+  it('starts, fails, and shows the failing run', async () => {
     await vscode.commands.executeCommand('distributedSystemsMastery.startExercise', CLOCKS);
-    const code = vscode.Uri.joinPath(folder(), 'solution.py');
-    assert.match(await read(code), /raise NotImplementedError\("tick\(\) is yours to write/);
+    assert.match(await read(code()), /raise NotImplementedError\("tick\(\) is yours to write/);
 
-    const solution = await read(
-      vscode.Uri.joinPath(
-        vscode.extensions.getExtension(EXTENSION_ID)!.extensionUri,
-        'exercises/core/topics/time-and-order/exercises/lamport-clocks/languages/python/solution/solution.py',
-      ),
-    );
-    await type(code, solution.replace('max(self._counter, sent.counter)', 'self._counter'));
+    await type(code(), solution.replace('max(self._counter, sent.counter)', 'self._counter'));
     const failed = await gradeFolder(parts, folder());
     const { state, messages = [] } = failed.results.get(CASE) ?? {};
     assert.equal(state, 'failed');
@@ -54,23 +56,49 @@ describe('an exercise in Python', function () {
     const copy = items.copyOf(items.itemOf(folder())!)!;
     const { session, step } = await failingRuns.open(failingRuns.nameOf(copy, CASE));
     assert.equal((await session.seek({ step })).violations[0]?.step, step);
+    assert.equal(await exitCodeOf('distributedSystemsMastery.repeatFailingRun', itemOf(CASE)), 1);
+  });
 
-    const failedItem = items.itemOf(folder())!.children.get(CASE)!;
-    assert.equal(await exitCodeOf('distributedSystemsMastery.repeatFailingRun', failedItem), 1);
-    const places = [process.env['DSM_TOOLCHAINS'], '/usr/lib/python3/dist-packages'];
-    if (places.some((folder) => existsSync(`${folder}/debugpy`))) {
-      const line = solution.split('\n').findIndex((each) => each.includes('sent.counter'));
-      const seen = await firstStop(code, line, 'sent.counter', () => parts.testing.debugFailingRun(failedItem));
-      assert.deepEqual(seen, ['lamport-clocks/solution.py', line + 1, '1']);
-      // A case without a simulated network has a failing call for the debugger to stop in.
-      const called = items.itemOf(folder())!.children.get('receive-rule')!;
-      const stop = await firstStop(code, undefined, 'sent.counter', () => parts.testing.debugFailingRun(called));
+  describe('under debugpy', () => {
+    let line: number;
+    before(async function () {
+      const debugpy = await vscode.extensions.getExtension('ms-python.debugpy')!.activate();
+      if ((await debugpy.debug.getDebuggerPackagePath()) === undefined) this.skip();
+      line = solution.split('\n').findIndex((each) => each.includes('sent.counter'));
+    });
+    const debugThisRun = (id: string) => async () =>
+      void (await vscode.commands.executeCommand('distributedSystemsMastery.debugFailingRun', itemOf(id)));
+
+    it('stops at a breakpoint in the failing run', async () => {
+      const stop = await firstStop(code(), line, 'sent.counter', debugThisRun(CASE));
+      assert.deepEqual(stop, ['lamport-clocks/solution.py', line + 1, '1']);
+    });
+
+    it('stops in the failing call of a case without a simulated network', async () => {
+      const stop = await firstStop(code(), undefined, 'sent.counter', debugThisRun('receive-rule'));
       assert.deepEqual(stop, ['lamport-clocks/solution.py', line + 1, '10']);
-    }
+    });
 
-    await type(code, solution);
-    const { results } = await gradeFolder(parts, folder());
-    assert.deepEqual([...new Set([...results.values()].map(({ state }) => state))], ['passed']);
+    it('stops at a breakpoint after Debug Test, and then reports the result', async () => {
+      const { debug } = parts.testing.profiles;
+      const request = new vscode.TestRunRequest([itemOf('receive-rule')], undefined, debug);
+      const { token } = new vscode.CancellationTokenSource();
+      let stop;
+      const { results } = await recordRun(parts, async () => {
+        stop = await firstStop(code(), line, 'sent.counter >= 0', async () => debug.runHandler(request, token));
+      });
+      assert.deepEqual(stop, ['lamport-clocks/solution.py', line + 1, 'True']);
+      assert.equal(results.get('receive-rule')?.state, 'failed');
+    });
+  });
+
+  // Mocha runs a suite's own tests before its nested suites, and the debugger needs the wrong code.
+  describe('once it is corrected', () => {
+    it('passes', async () => {
+      await type(code(), solution);
+      const { results } = await gradeFolder(parts, folder());
+      assert.deepEqual([...new Set([...results.values()].map(({ state }) => state))], ['passed']);
+    });
   });
 });
 
