@@ -49,7 +49,7 @@ export function withoutCommentsIn<Data>(data: Data): Data {
   if (typeof data === 'string') return withoutComments(data) as Data;
   const isList = Array.isArray(data);
   if (!isList && (!data || Object.getPrototypeOf(data) !== Object.prototype)) return data;
-  const entries = Object.entries(data as object);
+  const entries = Object.entries(data);
   const values = entries.map(([, value]) => withoutCommentsIn<unknown>(value));
   if (entries.every(([, value], index) => Object.is(value, values[index]))) return data;
   return (isList ? values : Object.fromEntries(entries.map(([key], index) => [key, values[index]]))) as Data;

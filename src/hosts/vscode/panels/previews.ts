@@ -82,7 +82,8 @@ export function courseOfPreviews(course: CourseView): CourseView {
       comments ??= await import('#authoring/publish/comments.ts');
       return strip(await course.catalog());
     },
-    onDidChange: (listener) => course.onDidChange((catalog) => listener(strip(catalog))),
+    onDidChange: (listener, self, disposables) =>
+      course.onDidChange((catalog) => void listener.call(self, strip(catalog)), undefined, disposables),
   };
 }
 
