@@ -45,7 +45,7 @@ export async function writeOpening(seconds: number): Promise<void> {
   );
   const opening = [
     `The figures come from one run of \`npm run bench -- --page\` on version ${manifest.version}, which took ${Math.round(seconds / 60)} minutes.`,
-    `The machine had ${availableParallelism()} cores (${cpus()[0].model.trim()}), ${Math.round(totalmem() / 2 ** 30)} GB and ${type()},`,
+    `The machine had ${availableParallelism()} cores (${cpus()[0]!.model.trim()}), ${Math.round(totalmem() / 2 ** 30)} GB and ${type()},`,
     `with ${listed([`Node ${process.versions.node}`, ...toolchains])}.`,
     `VS Code 1.${newestServer.split('.')[1]} ran as a server, and shared those cores with its window in Chromium.`,
   ].join(' ');

@@ -26,7 +26,7 @@ export function rangeOf({ ours, unit, spread: [lowest, highest] }: Row): string 
  * @throws Error unless the page has exactly one
  */
 export function withTable(page: string, table: string): string {
-  const [heading] = table.split('\n', 1);
+  const [heading = ''] = table.split('\n', 1);
   const old = page.match(new RegExp(`^${RegExp.escape(heading)}(\\n\\|.*)*`, 'gm')) ?? [];
   if (old.length !== 1)
     throw new Error(`The page needs one table that begins with "${heading}", and has ${old.length}.`);
