@@ -18,7 +18,7 @@ export default {
     'test/**/*.{test,bench}.ts',
   ],
   project: ['{src,webviews,scripts,test}/**/*.{ts,tsx}', '!test/fixtures/**'],
-  ignore: ['**/generated/**', 'src/engine/building-blocks/aws-facts.ts'],
+  ignore: ['**/generated/**'],
   // Scripts and configurations name these packages by their paths.
   ignoreDependencies: ['@host-types/node', 'cspell', 'langium-cli', 'pathe'],
   // This file exists only in the build.

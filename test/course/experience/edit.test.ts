@@ -19,7 +19,7 @@ describe('an edit of a story or a project', () => {
   for (const [name, texts, field] of [
     ['story', STORY, 'result'],
     ['project', PROJECT, 'story'],
-  ])
+  ] as const)
     it(`finishes a ${name} once, even if it's emptied and finished again`, () => {
       let work = BLANK;
       const edits = [{ ...texts, [field]: '' }, texts, texts, { [field]: '' }, texts];

@@ -68,7 +68,7 @@ describe('a round that 0.12.0 has deleted', () => {
       [9, deleting(9)],
       [DAY, deleting(2 * DAY)],
       [4, deleting(9, roundOn([], 7), roundOn([], 5))],
-    ])
+    ] as const)
       assert.deepEqual(leftBy(withdraw, { a: [end, end + 1] }), [[end + 1]]);
   });
 

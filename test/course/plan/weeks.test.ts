@@ -20,7 +20,7 @@ describe('the weeks of a course', () => {
   it('share modules that fit into seven days of an hour, and a module without tasks joins any week', () => {
     const modules = { a: tasksOf(3, 50), b: tasksOf(4, 50), c: tasksOf(1, 50), d: tasksOf(9, 50), e: [] };
     assert.deepEqual(
-      weeksOf(modules).map((week) => week.modules.join('')),
+      weeksOf(modules).map((week) => week.modules.map(String).join('')),
       ['ab', 'c', 'de'],
     );
   });

@@ -77,7 +77,7 @@ describe("the coach's answer after its attempts", () => {
     [['First'], 'drop', NOT_RUN],
     [[undefined], 'show', NOT_RUN],
     [['First', 'Second', 'Third'], 'run', NOT_RUN],
-  ])
+  ] as const)
     it(`ends with "${shown}" after ${titles.map((each) => each ?? 'a failure').join(', ')} and ${action ?? 'no command'}`, async () => {
       const coach = ask();
       for (const title of titles) await coach.attempt(title);

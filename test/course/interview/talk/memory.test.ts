@@ -98,7 +98,7 @@ describe('the gaps that an interviewer recalls', () => {
     ['full', story("a story's point"), 'behavioral full'],
     ['full', habit('a habit'), 'design behavioral full'],
     ['project', story("a story's point"), 'project'],
-  ])
+  ] as const)
     it(`have ${gap.gap} of a ${round} round only in: ${recalledBy}`, () => {
       const kinds = ['design', 'behavioral', 'full', 'project'];
       assert.equal(kinds.filter((kind) => recall([roundAt(1, [gap], { round })], kind)).join(' '), recalledBy);

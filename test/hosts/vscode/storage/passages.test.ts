@@ -28,7 +28,7 @@ describe('the passages', () => {
     ['any other page', draft('drill {}', { text: 'A', tab: 'list' }), '## text\n\nA\n\n## tab\n\nlist\n'],
     ['finished work', draft('drill {}', { finished: { text: 'A' } }), ''],
     ['a missing text', undefined, ''],
-  ])
+  ] as const)
     it(`of ${name} are ${printed ? 'its words' : 'none'}`, () =>
       assert.deepEqual([printText(text), hasWords(text)], [printed, printed !== '']));
 

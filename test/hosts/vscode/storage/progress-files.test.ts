@@ -11,8 +11,7 @@ import { createTimedStores } from './in-memory.ts';
 function open(...given: (string | undefined)[]) {
   const dialogs = withDialogs(...given);
   const storage = createTimedStores();
-  const note = (name: string) => async () =>
-    void dialogs.shown.push(`${name} with ${storage.answers.keys().length} answers`);
+  const note = (name: string) => () => void dialogs.shown.push(`${name} with ${storage.answers.keys().length} answers`);
   const commands = new ProgressFiles({
     vscode: dialogs.vscode,
     storage,

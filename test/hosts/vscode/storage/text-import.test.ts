@@ -76,7 +76,7 @@ describe('an imported text', () => {
       { deletedElsewhere: 1 },
     ],
     ['makes the text that it replaces local if that was deleted there', 'a@1', 'b@2 -a', 'b@2 [a@1]', { replaced: 1 }],
-  ])
+  ] as const)
     it(`${rule}, and a second import changes nothing`, async () => {
       const sides = [await sideWith(own), await sideWith(file)];
       assert.deepEqual([await merge(...sides), print(sides[0])], [changes, merged]);
@@ -97,7 +97,7 @@ describe('an imported text', () => {
       for (const [name, deleting, keeping] of [
         ['here', own, file],
         ['there', file, own],
-      ]) {
+      ] as const) {
         await keeping.answers.update(`${name} ${key}`, 'Words', 1);
         await recordDeletion(deleting, { kind: 'answers', key: `${name} ${key}` }, { at: 2, versions: [] });
       }

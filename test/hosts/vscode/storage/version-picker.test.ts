@@ -45,7 +45,7 @@ describe('the list of earlier versions', () => {
     ['Example: Why Raft?', { key: 'example/core/raft/why', value: 'A' }],
     ['Draft: Why Raft?', { kind: 'drafts', key: `answer ${WHY}`, value: { text: 'A' } }],
     ['Unfinished work', { kind: 'drafts', key: 'page', value: { text: 'A' } }],
-  ])
+  ] as const)
     it(`calls a version of ${version.key} "${label}"`, async () => assert.equal((await entryFor(version))[0], label));
 
   it("dates a version, and says if it isn't exported", async () => {

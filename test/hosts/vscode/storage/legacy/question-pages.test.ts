@@ -26,7 +26,7 @@ describe('a page of questions with texts of its own', () => {
     [ORIGIN.subject, 'why'],
     [{ reading: 1 }, 'core/raft/why'],
     [{ practice: 1 }, `20/${WHY}`],
-  ])
+  ] as const)
     it(`hands the answer to "${id}" to its question, and keeps a digest`, async () => {
       const answer = { kind: 'text', digest: digestOfAnswer({ text: 'Shown', design: 'LR' }) };
       assert.deepEqual(await migrate(showing('Shown', 'LR', id), { subject }), {
