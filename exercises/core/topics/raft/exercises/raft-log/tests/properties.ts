@@ -85,13 +85,11 @@ export function settlesBetween(t: Grading, from: number, deadline: number): Chec
   };
 }
 
-/** Whether every server is in the leader's term, and has committed the leader's whole log. */
+/** Whether every server is in the leader's term, and has committed the leader's whole log, which isn't empty. */
 export function hasSettled({ up, trace }: Moment): boolean {
   const leader = latestLeader(up);
-  return (
-    up.length === trace.servers &&
-    up.every(({ term, commitIndex }) => term === leader?.term && commitIndex === leader.log.length)
-  );
+  if (!leader?.log.length || up.length < trace.servers) return false;
+  return up.every(({ term, commitIndex }) => term === leader.term && commitIndex === leader.log.length);
 }
 
 /** Checks that at the deadline, every server that is up has committed exactly these commands. */
