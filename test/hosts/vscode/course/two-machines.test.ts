@@ -1,6 +1,7 @@
 // @tag slow
 /** The whole extension on two machines, with a stand-in for Settings Sync between them. */
 import assert from 'node:assert/strict';
+import { deflateRawSync } from 'node:zlib';
 import { decompressProgress } from '#course/progress/stored/compact-progress.ts';
 import { linesOf } from '#harness/expected.ts';
 import { until } from '#harness/until.ts';
@@ -9,11 +10,30 @@ import { CLOCKS, COURSE } from '../../../transcripts/kit/course.ts';
 import { closeEditors, openEditor } from '../coach/asking.ts';
 import { settle } from '../conversation/windows.ts';
 
-/** What 0.12.0 syncs after the lesson on clocks, a wrong answer to `both`, and a right one to `shop`. */
-const FROM_0_12_0 = {
-  'progress.v1.compact':
-    'fY/BDoIwEET/Zc41FCOKvfkdxkOFFRqgxW7BA+m/GxJN1AinTWaSN28njOTZOAuVCphAHUNNYN31LSVF64qGk5aYnX2duW6MLaHwCgQ46EBQKJ0lCBS1thWVpwCVHvb5MZW7vZRSRvEDvg/EwTibXF2oP8Dv/ANt7Kb3rvLE/Hch284LAp5GQw+GOk/Qf2pT1QHqplumeFkW4tr160KLv2b5ukn+ZRL8MIvE+AQ=',
+const [READ_AT, MISSED_AT, ANSWERED_AT] = [1768910460000, 1768910520000, 1768910580000];
+
+/** What 0.12.0 records after the lesson on clocks, a wrong answer to `both`, and a right one to `shop`. */
+const PROGRESS_OF_0_12_0 = {
+  version: 1,
+  items: {
+    'sample/clocks/lesson/lesson': { kind: 'lesson', state: 'done', changedAt: READ_AT },
+    'sample/clocks/question/both': {
+      kind: 'question',
+      state: 'in-progress',
+      changedAt: MISSED_AT,
+      reviews: [{ at: MISSED_AT, right: false }],
+    },
+    'sample/clocks/question/shop': {
+      kind: 'question',
+      state: 'done',
+      changedAt: ANSWERED_AT,
+      reviews: [{ at: ANSWERED_AT, right: true }],
+    },
+  },
 };
+
+/** That release syncs its record as raw DEFLATE in base64. Node's zlib packs it here, so today's code has no say in it. */
+const FROM_0_12_0 = { 'progress.v1.compact': deflateRawSync(JSON.stringify(PROGRESS_OF_0_12_0)).toString('base64') };
 
 const OWN_WORDS = 'At Acme, each counter only grows, and a receiver goes past the stamp.';
 
