@@ -4,12 +4,12 @@
  */
 import { writeFileSync } from 'node:fs';
 import { flushCompileCache } from 'node:module';
-import { availableParallelism, loadavg } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { beforeEachPage, onBrowser } from './browsers.ts';
 import { reload } from './reloading.ts';
 import type { Step } from './selection.ts';
 import { loadTests, runTests } from './tests.ts';
+import { stretched } from '../lib/machine-load.ts';
 import { allow } from '../lib/watchdog.ts';
 
 export interface Plan {
@@ -46,7 +46,7 @@ let [hasBrowser, usualSeconds] = [false, 0];
 let hasSavedCache = false;
 
 /** We can't see a browser wait for a core, so its limits grow with the machine's load. */
-const underLoad = (seconds: number): number => 1_000 * seconds * Math.max(1, loadavg()[0]! / availableParallelism());
+const underLoad = (seconds: number): number => stretched(1_000 * seconds);
 
 onBrowser((browser) => {
   hasBrowser = true;
